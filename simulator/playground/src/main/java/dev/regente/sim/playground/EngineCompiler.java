@@ -43,9 +43,9 @@ final class EngineCompiler {
         for (Problem problem : problems) {
             DefaultProblemTextConsumer text = new DefaultProblemTextConsumer();
             problem.render(text);
-            System.err.println("[ERROR] no browser can run this: " + text.getText() + ", in "
+            System.err.println("[ERROR] Cannot compile to JavaScript: " + text.getText() + ", in "
                     + (problem.getLocation() == null
-                            ? "no known place"
+                            ? "an unknown location"
                             : problem.getLocation().getMethod()));
         }
         if (!problems.isEmpty()) {

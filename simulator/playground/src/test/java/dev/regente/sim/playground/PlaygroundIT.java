@@ -141,9 +141,9 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(browser.text("#story"))
                 .as("only what the reader has seen")
                 .contains("Node 2 leads too")
-                .doesNotContain("hear each other again", "At the end");
+                .doesNotContain("The partition heals", "At the end");
         browser.ask("playground.page.seek(playground.page.run.film.end)");
-        browser.awaitText("#story", "hear each other again", "At the end node 5 leads");
+        browser.awaitText("#story", "The partition heals", "At the end node 5 leads");
         browser.ask("playground.page.seek(6000)");
         browser.awaitText("#why", "two leaders at once");
 
@@ -169,7 +169,7 @@ class PlaygroundIT extends PlaygroundFixture {
     void scenariosReachTheirPointWithinTenSeconds() {
         open(page());
         Map<String, String> points = Map.of(
-                "principal-returns", "Node 4 handed it the lead.",
+                "principal-returns", "Node 4 transferred leadership to it.",
                 "two-dead-in-a-row-break-the-ring", "Node 2 cannot pass on the election message",
                 "a-lost-coordinator-message-costs-another-election", "Node 2 begins another election");
         points.forEach((name, point) -> {
@@ -192,7 +192,7 @@ class PlaygroundIT extends PlaygroundFixture {
     void votersLeaveAndJoin() {
         open(page());
         browser.click("[data-node='2']");
-        choose("Take its vote away");
+        choose("Remove its vote");
         playUntil("!playground.node(2).votes");
         browser.awaitText("[data-node='2'].observes", "no vote");
         browser.click("[data-node='2']");

@@ -29,7 +29,8 @@ final class ArtifactCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         if (out == null && published == null) {
-            throw new IllegalArgumentException("name a new folder with --out, or one to compare with: --compare");
+            throw new IllegalArgumentException(
+                    "use --out DIR to write an artifact, or --compare DIR to compare with one");
         }
         List<Path> shards = MergeCommand.shards(inputs);
         Merge merge = Merge.of(shards);
@@ -51,7 +52,7 @@ final class ArtifactCommand extends SimSubcommand {
     private int written(Merge merge) {
         if (merge.isOfUncommittedCode()) {
             warn(List.of(
-                    "the program had changes that are in no commit, so others cannot get this version; commit them,"
+                    "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
                             + " and run the sweep again"));
         }
         out().println(merge.runs() + " runs of " + merge.name() + ": " + out

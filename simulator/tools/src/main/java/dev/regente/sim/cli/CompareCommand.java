@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         name = "compare",
         header = "Compares two scenarios under the same seeds.",
         description = "Runs two scenarios under the same seeds and prints their difference, pair by pair, with 95 %%"
-                + " intervals. What a scenario expects does not matter here.")
+                + " intervals. The scenarios' expectations are ignored.")
 final class CompareCommand extends SimSubcommand {
     private static final long MAX_PAIRS = 1_000_000;
 
@@ -72,7 +72,7 @@ final class CompareCommand extends SimSubcommand {
         long to = range[1];
         if (to < from || to - from >= MAX_PAIRS) {
             throw new IllegalArgumentException(
-                    "--seeds is from the smaller to the larger, at most " + MAX_PAIRS + " of them, not " + seeds);
+                    "--seeds must be an ascending range of at most " + MAX_PAIRS + " seeds, not " + seeds);
         }
         Scenario first = scenario(a, both, onlyA);
         Scenario second = scenario(b, both, onlyB);

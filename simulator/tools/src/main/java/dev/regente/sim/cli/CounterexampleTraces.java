@@ -22,7 +22,7 @@ final class CounterexampleTraces {
             return model;
         }
         throw new IllegalArgumentException("--html and --trace show kernels and their messages, and " + target.name()
-                + " runs none: its steps are printed");
+                + " has no kernels; leave these options out to see its steps as text");
     }
 
     /**

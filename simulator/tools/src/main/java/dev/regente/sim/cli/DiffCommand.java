@@ -20,8 +20,8 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         header = "Shows where two recorded runs differ.",
         description =
-                "Compares two recorded runs by what led to what: the first event at which they part, and the events that"
-                        + " only one of them has. Exit status 0 if they are the same but for times, 1 if not, 2 if the input is wrong.")
+                "Compares two recorded runs by causal order: shows the first event at which they diverge, and the events that"
+                        + " only one of them has. Exit status 0 if they differ only in timing, 1 if not, 2 if the input is wrong.")
 final class DiffCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "A", description = "A .run file.")
     private Path first;
@@ -29,13 +29,16 @@ final class DiffCommand extends SimSubcommand {
     @Parameters(index = "1", paramLabel = "B", description = "The .run file to compare it with.")
     private Path second;
 
-    @Option(names = "--show", description = "Most events to show of each side (${DEFAULT-VALUE}).", defaultValue = "10")
+    @Option(
+            names = "--show",
+            description = "Maximum number of events to show for each run (${DEFAULT-VALUE}).",
+            defaultValue = "10")
     private int show;
 
     @Override
     int run() throws IOException {
         if (show < 0) {
-            throw new IllegalArgumentException("--show is 0 or more, not " + show);
+            throw new IllegalArgumentException("--show must be 0 or more, not " + show);
         }
         RunFile one = load(first);
         RunFile other = load(second);
@@ -48,7 +51,7 @@ final class DiffCommand extends SimSubcommand {
         Consumer<String> out = line -> out().println(labels.text(line));
         if (!diff.nodesInOnlyOneRun().isEmpty()) {
             out.accept(
-                    "left aside, because only one of the two has them: " + String.join(", ", diff.nodesInOnlyOneRun()));
+                    "ignoring nodes that are in only one of the runs: " + String.join(", ", diff.nodesInOnlyOneRun()));
         }
         Optional<RunDiff.Divergence> divergence = diff.first();
         if (divergence.isEmpty()) {
@@ -56,7 +59,7 @@ final class DiffCommand extends SimSubcommand {
             return HELD;
         }
         RunDiff.Divergence at = divergence.get();
-        out.accept(at.same() + " events are the same in both; then they part on " + at.place() + ":");
+        out.accept(at.same() + " events are the same in both; then the runs diverge on " + at.place() + ":");
         out.accept("  A " + number(at.here()) + at.lineHere());
         out.accept("  B " + number(at.there()) + at.lineThere());
         only("A", diff.onlyInFirst(), out);

@@ -15,7 +15,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "experiment",
         header = "Runs a built-in experiment, or lists them.",
-        description = "Measures in virtual time and prints a page; without a name, lists the experiments.")
+        description =
+                "Runs an experiment in virtual time and prints its report as Markdown; without a name, lists the experiments.")
 final class ExperimentCommand extends SimSubcommand {
     @Parameters(
             index = "0",
@@ -30,7 +31,7 @@ final class ExperimentCommand extends SimSubcommand {
             description = "Write the page here, and its tables and charts beside it; else to standard output.")
     private Path out;
 
-    @Option(names = "--seed", description = "Where all randomness comes from (${DEFAULT-VALUE}).", defaultValue = "1")
+    @Option(names = "--seed", description = "Random seed (${DEFAULT-VALUE}).", defaultValue = "1")
     private long seed;
 
     @Option(names = "--runs", description = "Number of repetitions (default: the experiment's own).")
@@ -44,7 +45,7 @@ final class ExperimentCommand extends SimSubcommand {
             return HELD;
         }
         if (runs != null && runs < 1) {
-            throw new IllegalArgumentException("--runs is 1 or more, not " + runs);
+            throw new IllegalArgumentException("--runs must be 1 or more, not " + runs);
         }
         Experiment experiment = Experiment.named(name);
         PrintWriter err = err();

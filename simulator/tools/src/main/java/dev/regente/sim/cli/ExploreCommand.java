@@ -36,8 +36,7 @@ import picocli.CommandLine.Parameters;
         name = "explore",
         header = "Tries every order of events, within bounds.",
         description =
-                "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all held, 1 if"
-                        + " something was found, 2 if the input is wrong, or if a search that must be complete is not.",
+                "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all checks pass, 1 if a violation is found, 2 if the input is invalid or --require-complete is not met.",
         modelTransformer = ExploreCommand.MoreOptions.class)
 final class ExploreCommand extends SimSubcommand {
     private static final long SHRINK_NANOS = 10_000_000_000L;
@@ -53,20 +52,20 @@ final class ExploreCommand extends SimSubcommand {
     @Option(
             names = "--explore-from",
             paramLabel = "RUNFILE@TIME",
-            description = "Instead: a moment of a recorded run, like failing.run@14.2s.")
+            description = "Start from a moment of a recorded run instead of a scenario, like failing.run@14.2s.")
     private String from;
 
     @Option(names = "--network", description = "multiset, set or fifo; see docs/simulator/finding-failures.md.")
     private String network;
 
-    @Option(names = "--without", paramLabel = "RULE", description = "Take a rule out; may be repeated.")
+    @Option(names = "--without", paramLabel = "RULE", description = "Disable a protocol rule; may be repeated.")
     private List<String> without = new ArrayList<>();
 
     @Option(
             names = "--strategy",
             defaultValue = "bfs",
             description =
-                    "bfs visits all; pct, pos, swarm and portfolio (all three in turn) walk at random (${DEFAULT-VALUE}).")
+                    "bfs visits every state; pct, pos, swarm and portfolio (all three in turn) walk at random (${DEFAULT-VALUE}).")
     private String strategy;
 
     @Option(names = "--seed", defaultValue = "1", description = "Seed for the random strategies (${DEFAULT-VALUE}).")
@@ -87,7 +86,7 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (${DEFAULT-VALUE}).")
     private long seconds = 600;
 
-    @Option(names = "--all", description = "With bfs, go on after the first level in which something was found.")
+    @Option(names = "--all", description = "With bfs, continue after the depth of the first violation.")
     private boolean all;
 
     @Option(
@@ -107,7 +106,10 @@ final class ExploreCommand extends SimSubcommand {
             description = "Write the shortest counterexample there as JSON lines, as sim run writes a run.")
     private Path trace;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the numbers here; - for standard output.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Write the search statistics here as JSON; - for standard output.")
     private String json;
 
     @Option(
@@ -132,11 +134,11 @@ final class ExploreCommand extends SimSubcommand {
             return command.addOption(OptionSpec.builder("--reduce")
                             .type(String.class)
                             .arity("1")
-                            .description("No effect: all orders are tried.")
+                            .description("Ignored; accepted for compatibility.")
                             .build())
                     .addOption(OptionSpec.builder("--symmetry", "--no-estimate")
                             .type(boolean.class)
-                            .description("No effect: all states are visited, at once.")
+                            .description("Ignored; accepted for compatibility.")
                             .build());
         }
     }
@@ -154,13 +156,13 @@ final class ExploreCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         if (seconds < 1 || seconds > 10_000_000) {
-            throw new IllegalArgumentException("--time is from 1 to 10000000 seconds, not " + seconds);
+            throw new IllegalArgumentException("--time must be from 1 to 10000000 seconds, not " + seconds);
         }
         if ((name == null) == (from == null)) {
             throw new IllegalArgumentException("name what to explore: a scenario, or --explore-from RUNFILE@TIME");
         }
         if (from != null && from.indexOf('@') < 1) {
-            throw new IllegalArgumentException("--explore-from looks like failing.run@14.2s, not " + from);
+            throw new IllegalArgumentException("--explore-from must look like failing.run@14.2s, not " + from);
         }
         // checked now, not after hours of searching
         ViewFiles.checkWritable("--json", json == null || json.equals("-") ? null : Path.of(json));
@@ -229,17 +231,17 @@ final class ExploreCommand extends SimSubcommand {
         if (target.model().beyondBounds() > 0) {
             out.printf(
                     Locale.ROOT,
-                    "at the bound: %,d kinds of steps not taken%n",
+                    "at the bound: %,d kinds of steps were skipped because they exceed a bound%n",
                     target.model().beyondBounds());
         }
         if (order == Strategy.BFS) {
             // the maximum probability that two different states had the same hash
             double collision = (double) result.distinct() * result.distinct() / 2 * StrictMath.pow(2, -64);
-            out.printf(Locale.ROOT, "chance that a state was missed by equal hashes: %.1e%n", collision);
+            out.printf(Locale.ROOT, "probability that a hash collision hid a state: %.1e%n", collision);
         }
         Coverage coverage = target.coverage();
         if (!coverage.unused().isEmpty()) {
-            out.println("not used by a search: " + String.join(", ", coverage.unused()));
+            out.println("scenario keys that explore ignores: " + String.join(", ", coverage.unused()));
         }
         coverage.checked().always().forEach(what -> out.println("checked: expect.always: " + what));
         coverage.checked()
@@ -279,7 +281,7 @@ final class ExploreCommand extends SimSubcommand {
         Optional<ExploreFile> shortest =
                 found.stream().min(Comparator.comparingInt(file -> file.steps().size()));
         if (shortest.isEmpty()) {
-            out.println("nothing was found, and nothing is there to be shown");
+            out.println("no counterexample was found, so no page or trace was written");
             return;
         }
         ViewFiles.write(CounterexampleTraces.trace(target.name(), target, shortest.get()), html, trace);

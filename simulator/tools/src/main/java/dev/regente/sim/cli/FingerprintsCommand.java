@@ -29,7 +29,7 @@ final class FingerprintsCommand extends SimSubcommand {
 
     @Option(
             names = "--ingredients",
-            description = "What to hash, some of t time, n node, k kind, m message, d effects, s state"
+            description = "What to hash, as letters: t=time, n=node, k=kind, m=message, d=effects, s=state"
                     + " (${DEFAULT-VALUE}).",
             split = ",",
             defaultValue = Fingerprint.INGREDIENTS + ",nkm")

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "merge",
         header = "Merges the shards of a sweep.",
         description = "Merges the shards of a sweep: one JSON Lines file and one CSV file, the same bytes for any"
-                + " number of shards. Exit status 2 if runs are missing or doubled.")
+                + " number of shards. Exit status 2 if runs are missing or duplicated.")
 final class MergeCommand extends SimSubcommand {
     private static final String SHARD = ".*\\.\\d+-of-\\d+\\.shard";
 
@@ -44,7 +44,7 @@ final class MergeCommand extends SimSubcommand {
     static List<String> warnings(Merge merge) {
         return merge.hasSeveralPrograms()
                 ? List.of(
-                        "the shards are of different builds of the program, whose results may differ; each row has its"
+                        "the shards come from different builds of the program, whose results may differ; each row has its"
                                 + " version under \"regente\"")
                 : List.of();
     }
@@ -57,7 +57,7 @@ final class MergeCommand extends SimSubcommand {
                 shards.addAll(in(input));
             } else if (input.toString().matches(".*\\.(jsonl|csv)")) {
                 throw new IllegalArgumentException(
-                        input + " has the results alone: give the folder of the sweep, or its .shard files");
+                        input + " is a merged result, not a shard: give the folder of the sweep, or its .shard files");
             } else if (Files.isRegularFile(input)) {
                 shards.add(input);
             } else {

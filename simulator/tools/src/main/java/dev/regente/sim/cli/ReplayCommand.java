@@ -44,7 +44,7 @@ final class ReplayCommand extends SimSubcommand {
     @Mixin
     private ViewOptions view;
 
-    @Option(names = "--step", description = "Go event by event, as standard input says; begins where --until stops.")
+    @Option(names = "--step", description = "Step through the events interactively; begins where --until stops.")
     private boolean step;
 
     @Option(
@@ -57,7 +57,7 @@ final class ReplayCommand extends SimSubcommand {
             names = "--branch",
             paramLabel = "EVENT=CHOICE",
             description =
-                    "Make another choice at this event and draw the rest: 812=1, or 812=link/1>2:1 where several were"
+                    "Make another choice at this event and continue at random: 812=1, or 812=link/1>2:1 where several were"
                             + " made. May be repeated: each branches off from the one before.")
     private List<String> branches = new ArrayList<>();
 
@@ -79,8 +79,9 @@ final class ReplayCommand extends SimSubcommand {
         boolean isWhole = !step && until == null && branches.isEmpty();
         if (ExploreFile.isCounterexample(file)) {
             if (!isWhole) {
-                throw new IllegalArgumentException(file + " is a counterexample of sim explore, which is shown whole:"
-                        + " --step, --until and --branch need a recorded run");
+                throw new IllegalArgumentException(
+                        file + " is a counterexample of sim explore, which can only be replayed in full:"
+                                + " --step, --until and --branch need a recorded run");
             }
             return replayCounterexample(out);
         }
@@ -101,9 +102,9 @@ final class ReplayCommand extends SimSubcommand {
         Replay.Result result = replayed.get();
         RunPrinter.print(result.outcome(), out);
         if (result.differences().isEmpty()) {
-            out.println("the same run as recorded, to the last bit");
+            out.println("the replay is identical to the recording");
         }
-        result.differences().forEach(difference -> out.println("not the run recorded: " + difference));
+        result.differences().forEach(difference -> out.println("replay differs from the recording: " + difference));
         if (!result.differences().isEmpty()) {
             out.println("the result above and the exit status are those of the new run");
         }
@@ -138,8 +139,8 @@ final class ReplayCommand extends SimSubcommand {
         }
         choices.divergence()
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
-                .ifPresent(where -> out.println(
-                        "not the run recorded: left the recording " + where + "; " + Replay.likelyCause(recorded)));
+                .ifPresent(where -> out.println("replay differs from the recording: left the recording " + where + "; "
+                        + Replay.likelyCause(recorded)));
         return run.held() ? HELD : VIOLATED;
     }
 

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 
 /** The options that tell or draw a run round by round. */
 final class RoundOptions {
-    @Option(names = "--steps", description = "Tell the election round by round, in sentences.")
+    @Option(names = "--steps", description = "Describe the election round by round, in sentences.")
     private boolean steps;
 
     @Option(names = "--svg", paramLabel = "FILE", description = "Draw the election, with a panel for each round.")
@@ -33,7 +33,7 @@ final class RoundOptions {
     @Option(
             names = "--lang",
             paramLabel = "en|pt",
-            description = "The language of rounds, figure and answer (that of the system).")
+            description = "The language of rounds, figure and answer (default: the system language).")
     private String language;
 
     /** Whether the rounds are to be told or drawn. */
@@ -48,14 +48,14 @@ final class RoundOptions {
     /** Rejects wrong options before the run. */
     void check(Scenario scenario, boolean printsJson) {
         if (language != null && !language.matches("(en|pt)([-_][A-Za-z]+)?")) {
-            throw new IllegalArgumentException("--lang is en or pt, not \"" + language + "\"");
+            throw new IllegalArgumentException("--lang must be en or pt, not \"" + language + "\"");
         }
         if ((range != null && !isGiven()) || (!nodes.isEmpty() && svg == null)) {
-            throw new IllegalArgumentException(
-                    "--rounds chooses a part of --steps or --svg, and --nodes of --svg; give that too");
+            throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
         }
         if (range != null && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?") || first() < 1 || last() < first())) {
-            throw new IllegalArgumentException("--rounds is a range like 1..6, or one round, not \"" + range + "\"");
+            throw new IllegalArgumentException(
+                    "--rounds must be a range like 1..6, or one round, not \"" + range + "\"");
         }
         if (steps && printsJson) {
             throw new IllegalArgumentException(

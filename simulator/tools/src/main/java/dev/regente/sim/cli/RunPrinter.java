@@ -104,7 +104,7 @@ final class RunPrinter {
             String type = match.messages().type();
             List<String> sent = List.copyOf(traffic.byType().keySet());
             if (sent.stream().noneMatch(type::equalsIgnoreCase)) {
-                out.println("match " + labels.numbersIn(match.messages().toString()) + " struck nothing: no " + type
+                out.println("match " + labels.numbersIn(match.messages().toString()) + " matched no message: no " + type
                         + " was sent" + SimilarWord.hint(type, sent));
             }
         }
@@ -128,7 +128,7 @@ final class RunPrinter {
             Stream.concat(goals.always().stream(), goals.sometimes().stream())
                     .filter(each -> each.name().contains("stale-write"))
                     .forEach(each ->
-                            lines.add("nothing to see for " + each + ": only workload: { app: register } writes"));
+                            lines.add("nothing to check for " + each + ": only workload: { app: register } writes"));
         }
         return lines;
     }

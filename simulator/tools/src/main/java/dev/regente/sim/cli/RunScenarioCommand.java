@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "run",
         header = "Runs a scenario.",
-        description = "Runs a scenario. Exit status 0 if all held, 1 if not, 2 if the input is wrong.")
+        description = "Runs a scenario. Exit status 0 if all checks pass, 1 if not, 2 if the input is invalid.")
 final class RunScenarioCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;
@@ -53,7 +53,7 @@ final class RunScenarioCommand extends SimSubcommand {
     @Option(
             names = "--record",
             paramLabel = "FILE",
-            description = "Keep the run here, for sim replay, whether it holds or not.")
+            description = "Save the run here for sim replay, whether it passes or fails.")
     private Path record;
 
     /** Runs a scenario as {@code sim run NAME} does. */

@@ -13,13 +13,13 @@ import picocli.CommandLine.Option;
 
 /** The options that change a scenario, for all commands that run one. */
 final class ScenarioOptions {
-    @Option(names = "--seed", description = "Instead of the scenario's seed.")
+    @Option(names = "--seed", description = "Override the scenario's seed.")
     private Long seed;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Instead of what the scenario says, like cluster.safety=classic; may be repeated.")
+            description = "Override a scenario setting, like cluster.safety=classic; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
     /** Whether one of the options is given. */

@@ -44,7 +44,7 @@ final class ServeCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("--port " + port + " is no port: 0 to 65535");
+            throw new IllegalArgumentException("--port " + port + " is invalid; use 0 to 65535");
         }
         Scenario scenario = changes.of(scenarioName, err());
         PrintWriter printed = out();
@@ -55,7 +55,8 @@ final class ServeCommand extends SimSubcommand {
             printed.flush();
             new CountDownLatch(1).await();
         } catch (java.net.BindException e) {
-            throw new IllegalArgumentException("--port " + port + " is taken; give another, or 0", e);
+            throw new IllegalArgumentException(
+                    "--port " + port + " is already in use; choose another port, or 0 for any free one", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

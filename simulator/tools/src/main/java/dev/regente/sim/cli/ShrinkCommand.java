@@ -85,9 +85,9 @@ final class ShrinkCommand extends SimSubcommand {
         to.println("after:  " + result.after());
         to.println(
                 result.complete()
-                        ? "nothing can be left out any more (" + result.tries() + " runs tried)"
-                        : "stopped after " + time + " and " + result.tries() + " runs; --time lets it go on from "
-                                + target);
+                        ? "the run cannot be shrunk further (" + result.tries() + " runs tried)"
+                        : "stopped after " + time + " and " + result.tries()
+                                + " runs; to continue, use a longer --time on " + target);
         to.println("What led to it:");
         CausalHistory.of(result.shrunk(), result.property()).forEach(to::println);
         Timeline.whyNobodyLeads(result.shrunk()).ifPresent(to::println);

@@ -59,7 +59,8 @@ abstract class SimSubcommand implements Callable<Integer> {
     @Option(
             names = {"-k", "--kernel"},
             paramLabel = "PROGRAM",
-            description = "The program of a scenario's process:NAME: NAME.py, or \"NAME=COMMAND\"; may be repeated.")
+            description =
+                    "The program to run for algorithm process:NAME. Either NAME.py or \"NAME=COMMAND\"; may be repeated.")
     private List<String> kernels = new ArrayList<>();
 
     /** Runs the command and returns the exit status. */
@@ -90,10 +91,11 @@ abstract class SimSubcommand implements Callable<Integer> {
             err().println(e.getMessage());
             return FAILED;
         } catch (OutOfMemoryError e) {
-            err().println("memory ran out, and there is no result; REGENTE_JAVA_OPTS=-Xmx8g allows 8 GiB");
+            err().println(
+                            "out of memory, so there is no result; raise the limit, for example with REGENTE_JAVA_OPTS=-Xmx8g");
             return FAILED;
         } catch (Exception | Error e) {
-            err().println("an error of the program, and no result: " + withLocation(e));
+            err().println("internal error, so there is no result: " + withLocation(e));
             return FAILED;
         } finally {
             watch.close();
@@ -196,7 +198,8 @@ abstract class SimSubcommand implements Callable<Integer> {
             run.save();
             return true;
         } catch (IOException e) {
-            err().println("the failing run is not kept: " + describe(e) + " (--failures names another directory)");
+            err().println("could not save the failing run: " + describe(e)
+                    + " (choose another directory with --failures)");
             return false;
         }
     }
@@ -207,7 +210,7 @@ abstract class SimSubcommand implements Callable<Integer> {
             return "there is no file or directory " + missing.getFile();
         }
         if (e instanceof AccessDeniedException denied) {
-            return "no right to read or write " + denied.getFile();
+            return "permission denied for " + denied.getFile();
         }
         return "cannot read or write: " + e.getMessage();
     }
@@ -215,7 +218,7 @@ abstract class SimSubcommand implements Callable<Integer> {
     /** Parses a range of seeds like {@code 0..999} into the first and the last seed. */
     static long[] seeds(String range) {
         if (!range.matches("\\d{1,18}\\.\\.\\d{1,18}")) {
-            throw new IllegalArgumentException("--seeds is a range like 0..999, not \"" + range + "\"");
+            throw new IllegalArgumentException("--seeds must be a range like 0..999, not \"" + range + "\"");
         }
         return Stream.of(range.split("\\.\\.")).mapToLong(Long::parseLong).toArray();
     }
@@ -233,7 +236,7 @@ abstract class SimSubcommand implements Callable<Integer> {
      */
     final String chooseProperty(RunFile recorded, String wanted) {
         Replay.Result replayed = Replay.of(recorded, trace -> {});
-        replayed.differences().forEach(difference -> err().println("not the run recorded: " + difference));
+        replayed.differences().forEach(difference -> err().println("replay differs from the recording: " + difference));
         NodeLabels labels = NodeLabels.of(recorded.scenario());
         List<String> broken = Shrinker.broken(replayed.outcome());
         String chosen;
@@ -244,7 +247,7 @@ abstract class SimSubcommand implements Callable<Integer> {
         }
         if (wanted == null && broken.size() > 1) {
             err().println("broken in this run: " + labels.text(String.join(", ", broken))
-                    + "; this is about the first, and --property names another");
+                    + "; using the first; choose another with --property");
         }
         return chosen;
     }

@@ -43,10 +43,10 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         switch (command.isEmpty() ? ' ' : command.charAt(0)) {
             case ' ' -> forward(() -> true, "");
             case 'n' -> forward(run::elects, "no more elections");
-            case 'v' -> forward(() -> !run.broken().isEmpty(), "nothing more is broken");
+            case 'v' -> forward(() -> !run.broken().isEmpty(), "no more violations");
             case 's' -> state(command.substring(1).strip());
             case 'c' -> choices();
-            default -> out.println("\"" + command + "\" is no command: " + HELP);
+            default -> out.println("\"" + command + "\" is not a command: " + HELP);
         }
     }
 
@@ -102,7 +102,7 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
                 .findFirst()
                 .orElse(null);
         if (node == null) {
-            out.println("s needs a node's number, like s 1; there is "
+            out.println("s needs a node's number, like s 1; the nodes are "
                     + labels.text(
                             run.simulation().nodes().stream().limit(20).toList().toString()));
             return;

@@ -60,7 +60,8 @@ final class SummaryCommand extends SimSubcommand {
     @Option(
             names = "--svg",
             paramLabel = "FILE",
-            description = "Draw one metric, along the axis of --x or how it is distributed; needs --metric.")
+            description =
+                    "Draw one metric, against the axis given with --x, or as a distribution with --cdf; needs --metric.")
     private Path svg;
 
     @Option(names = "--x", paramLabel = "AXIS", description = "The axis of the chart, like network.loss.")
@@ -76,14 +77,14 @@ final class SummaryCommand extends SimSubcommand {
     int run() throws IOException {
         Path file = onlySweep();
         if (svg != null && ((axis == null) != distribution || metrics.size() != 1)) {
-            throw new IllegalArgumentException("--svg needs one --metric, and an axis, --x, or --cdf");
+            throw new IllegalArgumentException("--svg needs one --metric, and either --x AXIS or --cdf");
         }
         if (svg != null && svg.toString().toLowerCase(Locale.ROOT).matches(".*\\.(pdf|png|eps|jpe?g)")) {
             throw new IllegalArgumentException("--svg writes SVG, not " + svg.getFileName()
                     + "; name a file like figure.svg, and convert it: rsvg-convert -f pdf -o figure.pdf figure.svg");
         }
         if (!logarithmic.matches("x?y?")) {
-            throw new IllegalArgumentException("--log is x, y or xy, not " + logarithmic);
+            throw new IllegalArgumentException("--log must be x, y or xy, not " + logarithmic);
         }
         RunSummary summary = RunSummary.of(file);
         Map<String, List<String>> wanted = new LinkedHashMap<>();
@@ -96,7 +97,7 @@ final class SummaryCommand extends SimSubcommand {
             ScenarioSetting renamed = ScenarioSetting.parse(each);
             int end = renamed.value().lastIndexOf('=');
             if (end < 0) {
-                throw new IllegalArgumentException("--name is AXIS=VALUE=NAME, not " + each);
+                throw new IllegalArgumentException("--name must be AXIS=VALUE=NAME, not " + each);
             }
             summary.rename(
                     renamed.key(),
@@ -111,7 +112,8 @@ final class SummaryCommand extends SimSubcommand {
         }
         ResultTable table = summary.table(metrics);
         if (table.size() == 0) {
-            throw new IllegalArgumentException(file + " has no number " + (metrics.isEmpty() ? "at all" : metrics));
+            throw new IllegalArgumentException(
+                    file + " has no numeric results" + (metrics.isEmpty() ? "" : " for " + metrics));
         }
         PrintWriter out = out();
         out.print(
@@ -121,7 +123,8 @@ final class SummaryCommand extends SimSubcommand {
                     case "markdown" -> table.markdown();
                     case "latex" -> summary.shortTable(metrics).latex();
                     default ->
-                        throw new IllegalArgumentException("--format is csv, jsonl, markdown or latex, not " + format);
+                        throw new IllegalArgumentException(
+                                "--format must be csv, jsonl, markdown or latex, not " + format);
                 });
         warn(summary.incomplete(metrics));
         if (svg != null) {
@@ -150,7 +153,7 @@ final class SummaryCommand extends SimSubcommand {
         }
         if (files.isEmpty()) {
             throw new IllegalArgumentException(
-                    "there is no .jsonl file in " + inputs.get(0) + "; sim merge makes one of shards");
+                    "there is no .jsonl file in " + inputs.get(0) + "; create one from the shards with sim merge");
         }
         if (files.size() > 1) {
             throw new IllegalArgumentException("there are " + files.size() + " sweeps: "

@@ -25,9 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "sweep",
         header = "Runs a scenario with many settings and seeds.",
         description =
-                "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. Stopped or"
-                        + " killed, it goes on where it was when started again; with more seeds it runs only the new ones. Exit status 0 if all held, 1 if not, 2 if the"
-                        + " input is wrong.")
+                "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. An interrupted sweep resumes when started again; with more seeds it runs only the new ones. Exit status 0 if all checks pass, 1 if not, 2 if the input is invalid.")
 final class SweepCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;
@@ -44,7 +42,7 @@ final class SweepCommand extends SimSubcommand {
             description = "An axis of the grid, instead of the scenario's grid; may be repeated.")
     private List<String> axes = new ArrayList<>();
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "Instead of the scenario's range of seeds.")
+    @Option(names = "--seeds", paramLabel = "A..B", description = "Override the scenario's range of seeds.")
     private String seeds;
 
     @Option(
@@ -70,7 +68,7 @@ final class SweepCommand extends SimSubcommand {
     int run() throws IOException {
         int atATime = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
         if (atATime < 1 || atATime > 1_024) {
-            throw new IllegalArgumentException("--jobs is from 1 to 1024, not " + atATime);
+            throw new IllegalArgumentException("--jobs must be from 1 to 1024, not " + atATime);
         }
         ScenarioSource source = ScenarioSource.find(scenarioName);
         List<ScenarioSetting> forAll = settingsForAll(source);
@@ -129,7 +127,7 @@ final class SweepCommand extends SimSubcommand {
         if (part.equals(Shard.WHOLE)) {
             MergeCommand.write(Merge.of(List.of(file)), out.resolve(MergeCommand.stemOf(file)), text);
         } else {
-            text.println("shard " + part + " is in " + file + "; when all are there: "
+            text.println("shard " + part + " is in " + file + "; when all shards are done, run: "
                     + LauncherCommand.of("", "sim", "merge", out.toString()));
         }
         if (failed > 0) {

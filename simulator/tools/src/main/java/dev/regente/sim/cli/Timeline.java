@@ -62,10 +62,10 @@ final class Timeline implements Checker {
                 }
                 updateGroups(o, world);
             }
-            case PAUSED -> addLine(o, number(o.node()) + " stands still");
+            case PAUSED -> addLine(o, number(o.node()) + " is paused");
             case RESUMED -> {
                 String leading = leads(o, o.node(), world) ? " and leads" + otherLeaders(o, world) : "";
-                addLine(o, number(o.node()) + " goes on" + leading);
+                addLine(o, number(o.node()) + " resumes" + leading);
             }
             case NETWORK -> updateGroups(o, world);
             case DISK -> {
@@ -87,7 +87,7 @@ final class Timeline implements Checker {
         } else if (notice instanceof ElectionNotice.Elected && leaders.add(o.node())) {
             addLine(o, number(o.node()) + " leads" + otherLeaders(o, world));
         } else if (notice instanceof ElectionNotice.Revoked && leaders.remove(o.node())) {
-            addLine(o, number(o.node()) + " leads no more");
+            addLine(o, number(o.node()) + " steps down");
         }
     }
 
@@ -104,7 +104,7 @@ final class Timeline implements Checker {
                 .filter(each -> !each.equals(o.node()) && leads(o, each, world))
                 .map(this::number)
                 .toList();
-        return others.isEmpty() ? "" : ", beside " + String.join(" and ", others);
+        return others.isEmpty() ? "" : ", at the same time as " + String.join(" and ", others);
     }
 
     private String number(NodeId node) {
@@ -148,7 +148,7 @@ final class Timeline implements Checker {
                     split
                             ? "the network splits: "
                                     + now.stream().map(this::numbers).toList()
-                            : "all hear each other again");
+                            : "the partition heals");
         }
         groups = now;
     }
@@ -187,7 +187,7 @@ final class Timeline implements Checker {
         if (!majority || largest >= needed) {
             return "";
         }
-        return ": " + needed + " of " + voters + " nodes are needed, " + running + " run, and at most " + largest
-                + " of them hear each other";
+        return ": " + needed + " of " + voters + " nodes are needed, " + running + " are running, and at most "
+                + largest + " of them can reach each other";
     }
 }

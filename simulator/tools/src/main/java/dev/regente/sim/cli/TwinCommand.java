@@ -16,8 +16,8 @@ import picocli.CommandLine.Parameters;
         name = "twin",
         header = "Checks that a scenario is deterministic.",
         description =
-                "Checks that a scenario comes out the same: run twice, with up to half of the events handled twice, in a hostile JVM, and"
-                        + " by the kernels' byte code. Names the first event that differs. Exit status 0 if all is the same, 1 if"
+                "Checks that a scenario is deterministic: runs it twice, handles up to half of the events twice, runs it in"
+                        + " a differently configured (hostile) JVM, and inspects the kernels' byte code. Names the first event that differs. Exit status 0 if all is the same, 1 if"
                         + " not, 2 if the input is wrong.")
 final class TwinCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
@@ -36,13 +36,13 @@ final class TwinCommand extends SimSubcommand {
     @Option(
             names = "--java",
             paramLabel = "DIR",
-            description = "A JDK for a hostile run; may be repeated; this one if left out.")
+            description = "A JDK for the run in a second JVM; may be repeated (default: the current JDK).")
     private List<Path> javas = new ArrayList<>();
 
     @Override
     int run() throws IOException {
         if (!(handlers >= 0 && handlers <= 50)) {
-            throw new IllegalArgumentException("--handlers is from 0 to 50 percent, not " + handlers);
+            throw new IllegalArgumentException("--handlers must be from 0 to 50 percent, not " + handlers);
         }
         for (Path java : javas) {
             if (!Files.isDirectory(java.resolve("bin"))) {

@@ -26,9 +26,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "validate",
         header = "Checks runs against a TLA+ model.",
-        description = "Has TLC check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
-                + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
-                + " that the model lacks, or no run needs a step of the model.")
+        description =
+                "Uses TLC to check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
+                        + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
+                        + " that the model lacks, or no run needs a step of the model.")
 final class ValidateCommand extends SimSubcommand {
     private static final int EXPLAINED_RUNS = 3;
 
@@ -94,7 +95,8 @@ final class ValidateCommand extends SimSubcommand {
     private void addRecorded(Validation validation, RunFile recorded) {
         validation.add(name, watcher -> {
             Replay.Result replayed = Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
-            replayed.differences().forEach(difference -> err().println("not the run recorded: " + difference));
+            replayed.differences()
+                    .forEach(difference -> err().println("replay differs from the recording: " + difference));
             return replayed.outcome();
         });
     }
@@ -102,7 +104,7 @@ final class ValidateCommand extends SimSubcommand {
     private void addSeeds(Validation validation, Scenario scenario) {
         long[] range = seeds == null ? new long[] {scenario.seed(), scenario.seed()} : seeds(seeds);
         if (range[1] < range[0]) {
-            throw new IllegalArgumentException("--seeds goes from a smaller to a larger number, not " + seeds);
+            throw new IllegalArgumentException("--seeds must go from a smaller to a larger number, not " + seeds);
         }
         for (long i = 0; i <= range[1] - range[0]; i++) {
             long seed = range[0] + i;
@@ -116,7 +118,8 @@ final class ValidateCommand extends SimSubcommand {
             Files.createDirectories(directory);
             if (mappingFile != null
                     && Files.isSameFile(directory, mappingFile.toAbsolutePath().getParent())) {
-                throw new IllegalArgumentException("--out " + directory + " has your modules; name another directory");
+                throw new IllegalArgumentException(
+                        "--out " + directory + " contains your own TLA+ modules; choose another directory");
             }
             return validation.check(tlc, directory, progress::show);
         }
@@ -175,8 +178,10 @@ final class ValidateCommand extends SimSubcommand {
                     .sum();
             out.printf(Locale.ROOT, "the fewest steps of the model that explain them: %,d%n", steps);
             if (steps == 0) {
-                warn(List.of("the model need not move to explain the runs, so the verdict says nothing about its steps;"
-                        + " does Matches compare the model with e.state, and does anything happen in the runs?"));
+                warn(
+                        List.of(
+                                "the model matches the runs without taking a step, so the verdict says nothing about its steps;"
+                                        + " does Matches compare the model with e.state, and does anything happen in the runs?"));
             }
         }
         if (!extraSteps.isEmpty()) {

@@ -47,7 +47,7 @@ final class ViewCommand extends SimSubcommand {
                 "%d events of %d nodes%s%n",
                 shown.events().size(),
                 shown.head().path("nodes").size(),
-                oneRun ? "" : ", clocks set right by up to " + shown.head().path("skewMillis") + " ms");
+                oneRun ? "" : ", clocks adjusted by up to " + shown.head().path("skewMillis") + " ms");
         return HELD;
     }
 }

@@ -45,7 +45,7 @@ final class WhyCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         if (points < 2 || points > MAX || runs < 2 || runs > MAX) {
-            throw new IllegalArgumentException("--points and --runs are from 2 to " + MAX);
+            throw new IllegalArgumentException("--points and --runs must be from 2 to " + MAX);
         }
         RunFile recorded = load(file);
         String broken = chooseProperty(recorded, property);
@@ -57,7 +57,7 @@ final class WhyCommand extends SimSubcommand {
         PrintWriter out = out();
         out.println("share of " + runs + " runs in which "
                 + NodeLabels.of(recorded.scenario()).text(curve.property())
-                + " is broken when the rest is drawn anew from an event on:");
+                + " is broken when the run continues at random from each event:");
         for (FailureCurve.Point point : curve.points()) {
             Interval interval = point.failed().interval();
             out.printf(
@@ -71,7 +71,7 @@ final class WhyCommand extends SimSubcommand {
                     "#".repeat((int) Math.round(BAR_WIDTH * point.share())));
         }
         if (curve.critical().isEmpty()) {
-            out.println("it rises nowhere: what breaks it is in the scenario, not in what was chosen");
+            out.println("the failure rate never rises: the scenario itself causes the failure, not a random choice");
         } else {
             out.printf(
                     Locale.ROOT,

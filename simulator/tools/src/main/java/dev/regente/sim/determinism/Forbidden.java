@@ -9,9 +9,8 @@ final class Forbidden {
     private static final String TIME = "use host.now(), or a timer";
     private static final String CHANCE = "use host.choose(label, n), or the range of a timer";
     static final String THREADS =
-            "a handler runs alone and to its end: no threads and no locks; ask of other kernels by a notice";
-    private static final String OUTSIDE =
-            "use host.persist for what must last, host.explain for what people should read";
+            "do not use threads or locks: handlers run one at a time; publish a notice to reach other kernels";
+    private static final String OUTSIDE = "use host.persist for durable state, and host.explain for log output";
     private static final String IDENTITY = "it differs from launch to launch: compare and order by content";
     static final String ORDER = "its order differs from launch to launch: use TreeMap, TreeSet or a list";
     private static final String REFLECTION = "do not use reflection: its order and its results vary";

@@ -39,7 +39,7 @@ public record HostileTwin(Path javaHome) {
         @Override
         public String toString() {
             return "the run came out differently in another JVM, from event " + index + " on:\n  here:  " + here
-                    + "\n  there: " + there + "\nthe last choice was asked by " + stream
+                    + "\n  there: " + there + "\nthe last random choice was requested by " + stream
                     + "\nLook for the order of a hash map or Set.of, an identity hash, a clock, a locale or a time zone.";
         }
     }
@@ -105,7 +105,7 @@ public record HostileTwin(Path javaHome) {
                 String there = events.readLine();
                 if (there == null) {
                     throw new IOException("the other JVM ended: "
-                            + Files.readString(errors).lines().findFirst().orElse("it said nothing"));
+                            + Files.readString(errors).lines().findFirst().orElse("no error output"));
                 }
                 if (!here.equals(there)) {
                     String stream = simulation.choices().lastAsked();

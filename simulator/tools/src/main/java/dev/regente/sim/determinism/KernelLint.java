@@ -244,7 +244,7 @@ public final class KernelLint {
                 }
                 if (Forbidden.iterates(owner, name)) {
                     file.walks.add(new Finding(
-                            className(), method, line, "goes through a " + shown(owner, name), Forbidden.ORDER));
+                            className(), method, line, "iterates with " + shown(owner, name), Forbidden.ORDER));
                 }
             }
 

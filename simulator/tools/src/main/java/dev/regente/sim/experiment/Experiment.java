@@ -82,7 +82,8 @@ public interface Experiment {
         return all().stream()
                 .filter(experiment -> experiment.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no experiment \"" + name + "\"; there is "
+                .orElseThrow(() -> new IllegalArgumentException("there is no experiment \"" + name
+                        + "\"; available experiments: "
                         + String.join(", ", all().stream().map(Experiment::name).toList())));
     }
 }

@@ -36,7 +36,7 @@ public final class FlappingExperiment implements Experiment {
 
     @Override
     public String summary() {
-        return "how often the lead changes while the principal dies and returns without end";
+        return "how often the leader changes while the preferred leader keeps crashing and restarting";
     }
 
     /**

@@ -30,7 +30,7 @@ public final class OneWayCuts implements Experiment {
 
     @Override
     public String summary() {
-        return "what bully and ring make of links that work in one direction only";
+        return "how bully and ring handle links that work in one direction only";
     }
 
     /**

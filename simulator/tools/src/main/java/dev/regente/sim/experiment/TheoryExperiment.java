@@ -11,7 +11,7 @@ public final class TheoryExperiment implements Experiment {
 
     @Override
     public String summary() {
-        return "messages, times and chances of the papers beside what the simulator measures";
+        return "published message counts, times and probabilities, compared with the simulator's";
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class TimeoutExperiment implements Experiment {
 
     @Override
     public String summary() {
-        return "how often a healthy leader loses its lead, by the timeout and the network's latency and loss";
+        return "how often a healthy leader loses leadership, depending on timeout, latency and message loss";
     }
 
     /**

@@ -30,10 +30,11 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
         numbers.forEach((bound, number) -> {
             if (number < -1 || number > MAX) {
-                throw new IllegalArgumentException(bound.word() + " is from 0 to " + MAX + ", or any, not " + number);
+                throw new IllegalArgumentException(
+                        bound.word() + " must be from 0 to " + MAX + ", or any, not " + number);
             }
             if (bound == Bound.SLOW_DISK && number != 0 && number != 1) {
-                throw new IllegalArgumentException(bound.word() + " is 0 or 1, not " + number);
+                throw new IllegalArgumentException(bound.word() + " must be 0 or 1, not " + number);
             }
             if (number < 0 && NEVER_ANY.contains(bound)) {
                 throw new IllegalArgumentException(bound.word() + " must be 0 or more; 'any' is not allowed");
@@ -92,7 +93,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         for (String word : text.isBlank() ? new String[0] : text.strip().split("\\s+")) {
             int equals = word.indexOf('=');
             if (equals < 1) {
-                throw new IllegalArgumentException("a bound looks like crashes=1, not " + word);
+                throw new IllegalArgumentException("a bound must look like crashes=1, not " + word);
             }
             String value = word.substring(equals + 1);
             switch (word.substring(0, equals)) {
@@ -110,14 +111,14 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
                 return each;
             }
         }
-        throw new IllegalArgumentException("a network is multiset, set or fifo, not " + word);
+        throw new IllegalArgumentException("the network must be multiset, set or fifo, not " + word);
     }
 
     private static int number(String word) {
         try {
             return word.equals("any") ? -1 : Integer.parseInt(word);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException("a bound is a number or any, not " + word, e);
+            throw new IllegalArgumentException("a bound must be a number or any, not " + word, e);
         }
     }
 }

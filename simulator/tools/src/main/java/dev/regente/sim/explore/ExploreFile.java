@@ -100,7 +100,8 @@ public record ExploreFile(
     public <S> Replay<S> replay(Model<S> model, BiConsumer<String, S> listener) {
         List<S> starts = model.initial();
         if (begin < 0 || begin >= starts.size()) {
-            String none = "there is no state " + begin + " to begin in, only " + starts.size();
+            String none =
+                    "initial state " + begin + " does not exist; the number of initial states is " + starts.size();
             return new Replay<>(null, List.of(none));
         }
         S start = starts.get(begin);
@@ -113,11 +114,12 @@ public record ExploreFile(
             Finding.Step<S> step = step(model, state, steps.get(i));
             if (step == null) {
                 S here = state;
-                String refused = "after " + i + " steps: \"" + steps.get(i) + "\" is not possible here; possible are "
-                        + model.actions(here).stream()
-                                .limit(MAX_SHOWN)
-                                .map(action -> model.describe(here, action))
-                                .toList();
+                String refused =
+                        "after " + i + " steps: \"" + steps.get(i) + "\" is not possible here; possible steps are "
+                                + model.actions(here).stream()
+                                        .limit(MAX_SHOWN)
+                                        .map(action -> model.describe(here, action))
+                                        .toList();
                 return new Replay<>(null, List.of(refused, "recorded: " + violation + "; now: none"));
             }
             taken.add(step);

@@ -84,12 +84,12 @@ public final class DataFolder implements DataFiles {
                 byte[] bytes = in.readNBytes(MAX_BYTES + 1);
                 if (bytes.length > MAX_BYTES) {
                     throw new ScenarioException(name + " has more than " + MAX_BYTES / 1_000_000
-                            + " MB; keep every tenth line, or only the column that counts");
+                            + " MB; keep every tenth line, or only the column that you need");
                 }
                 return limited(name, decode(bytes));
             }
         } catch (InvalidPathException e) {
-            throw new ScenarioException("\"" + name + "\" is no name of a file");
+            throw new ScenarioException("\"" + name + "\" is not a valid file name");
         } catch (IOException e) {
             throw new ScenarioException(name + " cannot be read: " + e.getMessage());
         }

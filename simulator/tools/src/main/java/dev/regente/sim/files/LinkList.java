@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads the links of a network: two numbers of nodes on each line, separated by spaces, a tab, a comma, a semicolon or
+ * Reads the links of a network: two node numbers on each line, separated by spaces, a tab, a comma, a semicolon or
  * hyphens. They are in the columns with headings such as Source and Target, or else in the first two. Ignores further
  * columns, comments, and links that are there twice. If the file counts nodes from 0, each number gets larger by one.
  */
@@ -53,7 +53,7 @@ final class LinkList {
             refuseRowNumbers(header, named, rows);
         }
         if (rows.isEmpty()) {
-            throw new ScenarioException(name + " has no links; write two numbers of nodes on each line, like 1,2");
+            throw new ScenarioException(name + " has no links; write two node numbers on each line, like 1,2");
         }
         List<int[]> pairs = new ArrayList<>();
         for (Row row : rows) {
@@ -118,8 +118,7 @@ final class LinkList {
                 : counts || ROW_NUMBER.matcher(header.cell(0)).matches()) {
             throw error(
                     header.line(),
-                    "the first column may be a node or the number of the row; give each column a heading, and those of"
-                            + " the nodes Source and Target");
+                    "the first column may be a node or the number of the row; give each column a heading, and name the node columns Source and Target");
         }
     }
 
@@ -127,7 +126,7 @@ final class LinkList {
         if (!NODE.matcher(source).matches() || !NODE.matcher(target).matches()) {
             throw error(
                     row.line(),
-                    "\"" + MeasuredTimes.brief(row.text()) + "\" is no link; write two numbers of nodes, like 1,2");
+                    "\"" + MeasuredTimes.brief(row.text()) + "\" is not a link; write two node numbers, like 1,2");
         }
         int one = Integer.parseInt(source);
         int other = Integer.parseInt(target);

@@ -89,7 +89,7 @@ final class MeasuredTimes {
                 if (reply.group(1).equals("<")) {
                     throw error(
                             i + 1,
-                            "\"" + reply.group().substring(1) + "\" is no measured time;"
+                            "\"" + reply.group().substring(1) + "\" is not an exact time;"
                                     + " measure with a ping that prints fractions of milliseconds");
                 }
                 nanos.add(nanos(i + 1, reply.group(2), 2));
@@ -213,7 +213,7 @@ final class MeasuredTimes {
                     throw error(
                             row.line(),
                             "\"" + brief(cell) + "\" may be " + cell.replace(sign, "") + " or " + cell.replace(',', '.')
-                                    + ": write the numbers without a sign between thousands, or all with a fraction");
+                                    + ": write the numbers without thousands separators, or all with decimals");
                 }
             }
         }
@@ -275,7 +275,7 @@ final class MeasuredTimes {
     private int unitOf(int line, String cell, String title) {
         Matcher value = VALUE.matcher(cell);
         if (!value.matches()) {
-            throw error(line, "\"" + brief(cell) + "\" is no time; write one like 12.3 ms");
+            throw error(line, "\"" + brief(cell) + "\" is not a duration; write one like 12.3 ms");
         }
         String given = value.group(2) != null ? value.group(2).toLowerCase(Locale.ROOT) : unit != null ? unit : title;
         for (int i = 0; i < UNITS.size(); i++) {
@@ -294,7 +294,7 @@ final class MeasuredTimes {
         value.matches();
         BigDecimal nanos = new BigDecimal(value.group(1).replace(',', '.')).scaleByPowerOfTen(3 * unitPlace);
         if (nanos.signum() < 0) {
-            throw error(line, "\"" + cell + "\": a time is never negative");
+            throw error(line, "\"" + cell + "\": a duration must not be negative");
         }
         if (nanos.compareTo(HOUR) > 0) {
             throw error(line, "\"" + cell + "\" is more than an hour; is this the right column and unit?");

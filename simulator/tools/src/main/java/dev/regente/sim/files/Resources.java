@@ -14,12 +14,12 @@ public final class Resources {
     /**
      * Returns the content of a resource.
      *
-     * @throws IllegalStateException if this build lacks it
+     * @throws IllegalStateException if this build is missing the resource it
      */
     public static byte[] bytes(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
-                throw new IllegalStateException("this build lacks " + name);
+                throw new IllegalStateException("this build is missing the resource " + name);
             }
             return in.readAllBytes();
         } catch (IOException e) {

@@ -51,7 +51,7 @@ public final class RunFiles {
         try {
             return RunFile.parse(Files.readString(file));
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException(file + " is no recorded run: it is not text", e);
+            throw new IllegalArgumentException(file + " is not a recorded run: it is not text", e);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
         }

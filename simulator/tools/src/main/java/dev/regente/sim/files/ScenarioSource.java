@@ -84,7 +84,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             String text = StandardCharsets.UTF_8.newDecoder().decode(undecoded).toString();
             if (text.startsWith("regente-run ") || text.startsWith("regente explore ")) {
                 throw new ScenarioException(
-                        name + " is a recorded run and no scenario: sim replay " + name + " repeats it");
+                        name + " is a recorded run, not a scenario: sim replay " + name + " repeats it");
             }
             Path folder = file.toAbsolutePath().getParent();
             return new ScenarioSource(name, text, new DataFolder(folder == null ? Path.of("") : folder));
@@ -148,7 +148,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         List<String> warnings = new ArrayList<>();
         if (!ignored.isEmpty()) {
             warnings.add(name + " ignores " + String.join(", ", ignored)
-                    + "; only bully, ring, random and database, with a heartbeat, know this");
+                    + "; only bully, ring, random and database, with a heartbeat, support this");
         }
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0
@@ -158,8 +158,8 @@ public record ScenarioSource(String name, String text, DataFolder files) {
                 && !cluster.algorithm().equals("raft-like")
                 && !Algorithms.namesOwnKernel(cluster)) {
             warnings.add(name
-                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) know them,"
-                    + " and bully without heartbeat knows form");
+                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) support them,"
+                    + " and bully without heartbeat supports the setting form");
         }
         return warnings;
     }

@@ -24,14 +24,15 @@ public final class ClassPathKernels implements KernelClasses {
                     + Runtime.version().feature()
                     + ", or run this with the newer Java (JAVA_HOME)");
         } catch (ExceptionInInitializerError e) {
-            throw new ScenarioException("class " + name + " cannot be used: its static part threw " + e.getCause());
+            throw new ScenarioException(
+                    "class " + name + " cannot be used: its static initializer threw " + e.getCause());
         } catch (LinkageError e) {
             // such as a missing class that it needs, or a name that differs from the file's in upper and lower case
             throw new ScenarioException("class " + name + " cannot be used: " + e);
         } catch (ClassNotFoundException e) {
-            throw new ScenarioException("there is no class " + name
-                    + " on the class path (cluster.algorithm); the command takes yours from the variable"
-                    + " REGENTE_CLASSPATH");
+            throw new ScenarioException(
+                    "there is no class " + name
+                            + " on the class path (cluster.algorithm); set REGENTE_CLASSPATH to the directory or jar that contains it");
         }
         if (!Kernel.class.isAssignableFrom(type) || Modifier.isAbstract(type.getModifiers())) {
             throw new ScenarioException("class " + name + " does not implement " + Kernel.class.getName());

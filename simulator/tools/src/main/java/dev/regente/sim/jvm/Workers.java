@@ -37,7 +37,7 @@ public final class Workers implements AutoCloseable {
             return results;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while others worked", e);
+            throw new IllegalStateException("interrupted while waiting for worker threads", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;

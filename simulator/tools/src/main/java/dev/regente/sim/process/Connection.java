@@ -166,7 +166,7 @@ final class Connection implements AutoCloseable {
         } catch (IllegalArgumentException e) {
             String start = new String(line, 0, Math.min(line.length, 80), StandardCharsets.UTF_8);
             throw new IOException(
-                    "wrote a line that is no reply: " + start + " (" + e.getMessage()
+                    "wrote a line that is not a valid reply: " + start + " (" + e.getMessage()
                             + "); other output belongs on standard error",
                     e);
         }

@@ -63,8 +63,8 @@ final class Effects {
     private static String name(Value.Rec effect, String field) {
         String name = JsonValues.string(effect.get(field));
         if (name.length() > MAX_NAME || name.startsWith("$") || name.chars().anyMatch(Character::isISOControl)) {
-            throw new IllegalArgumentException("a " + field + " has a name of at most " + MAX_NAME
-                    + " printable characters that does not begin with $, not \"" + name + "\"");
+            throw new IllegalArgumentException("the " + field + " name must have at most " + MAX_NAME
+                    + " printable characters and must not begin with $, not \"" + name + "\"");
         }
         return name;
     }

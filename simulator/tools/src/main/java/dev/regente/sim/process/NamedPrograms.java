@@ -54,7 +54,7 @@ public final class NamedPrograms implements AutoCloseable {
             boolean python = program.endsWith(".py") && (!named.matches() || isFile(program) || !program.contains(" "));
             if (!python && (!named.matches() || program.isEmpty())) {
                 throw new ScenarioException(
-                        "--kernel is a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
+                        "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
                                 + option + "\"");
             }
             Launch launch = python ? python(Path.of(program)) : command(program);

@@ -54,7 +54,7 @@ public record Python(Path executable, Path prefix) {
                 named == null || named.isEmpty()
                         ? "there is no Python 3.9 or later: install it from python.org, or with apt-get install python3,"
                                 + " or set " + VARIABLE + " to its path"
-                        : VARIABLE + " is " + named + ", which is no Python 3.9 or later");
+                        : VARIABLE + " is " + named + ", which is not Python 3.9 or later");
     }
 
     /** Returns the commands to try. On Windows {@code python3} is mostly a link to the store, which fails the probe. */

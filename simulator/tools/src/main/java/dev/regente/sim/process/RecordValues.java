@@ -109,7 +109,7 @@ public final class RecordValues {
     public <T> T fromValue(Value value, Class<T> type) {
         Object object = convert(value, type);
         if (!type.isInstance(object)) {
-            throw new IllegalArgumentException(KernelFailure.brief(value + " is no " + type.getSimpleName()));
+            throw new IllegalArgumentException(KernelFailure.brief(value + " is not a valid " + type.getSimpleName()));
         }
         return type.cast(object);
     }
@@ -184,7 +184,7 @@ public final class RecordValues {
         if (found.size() != 1) {
             throw new IllegalArgumentException(
                     KernelFailure.brief("there is " + (found.isEmpty() ? "no" : "more than one") + " $type \""
-                            + rec.name() + "\"; there is " + known.keySet()));
+                            + rec.name() + "\"; the known types are " + known.keySet()));
         }
         Class<?> type = found.get(0);
         if (type.isEnum()) {
@@ -204,7 +204,7 @@ public final class RecordValues {
         } catch (InvocationTargetException e) {
             throw new IllegalArgumentException(e.getCause().getMessage(), e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("every record has this constructor", e);
+            throw new IllegalStateException("cannot call the record's canonical constructor", e);
         }
     }
 

@@ -52,7 +52,8 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             List<Value> effects = Connection.effects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
                 if (i < effects.size() - 1 && Connection.isQuestion(effects.get(i))) {
-                    throw connection.end("goes on after choose or persist, which must be the last effect of a reply");
+                    throw connection.end(
+                            "sent more effects after choose or persist, which must be the last effect of a reply");
                 }
                 try {
                     answer = Effects.apply(effects.get(i), host);

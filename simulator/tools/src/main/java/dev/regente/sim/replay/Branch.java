@@ -26,8 +26,9 @@ public record Branch(long event, String label, long value) {
     public static Branch parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("\"" + text
-                    + "\" is no branch: write EVENT=VALUE like 812=1, or EVENT=LABEL:VALUE like 812=link/1>2:1");
+            throw new IllegalArgumentException(
+                    "\"" + text
+                            + "\" is not a valid branch: write EVENT=VALUE like 812=1, or EVENT=LABEL:VALUE like 812=link/1>2:1");
         }
         return new Branch(
                 Long.parseLong(matcher.group(1)),
@@ -57,7 +58,7 @@ public record Branch(long event, String label, long value) {
         ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(choices);
         if (choices.recording().size() <= choice.place() || choices.recording().offset(choice.place()) != value) {
             throw new IllegalArgumentException("event " + event + ": " + choice.label() + " has no value " + value
-                    + "; " + choices.divergence().orElse("it is not asked for"));
+                    + "; " + choices.divergence().orElse("the run never makes this choice"));
         }
         return outcome;
     }
@@ -95,7 +96,7 @@ public record Branch(long event, String label, long value) {
         if (!here.isEmpty()) {
             throw new IllegalArgumentException("event " + event + " made no choice " + label + "; it made " + here);
         }
-        throw new IllegalArgumentException("nothing was chosen at event " + event + "; something was at "
+        throw new IllegalArgumentException("nothing was chosen at event " + event + "; nearby events with choices: "
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 

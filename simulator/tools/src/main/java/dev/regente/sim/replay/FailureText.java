@@ -71,7 +71,7 @@ public final class FailureText {
         try {
             return String.join("\n", lines(place, replay)) + "\n";
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep the failing run as " + path, e);
+            throw new UncheckedIOException("cannot save the failing run as " + path, e);
         }
     }
 
@@ -84,7 +84,8 @@ public final class FailureText {
         if (!place.isEmpty()) {
             lines.add("(" + place + ", " + outcome.events() + " events)");
         }
-        differences.forEach(each -> lines.add("NOT DETERMINISTIC: " + each));
+        differences.forEach(
+                each -> lines.add("NOT DETERMINISTIC: replaying this run gave a different result: " + each));
         Optional<Shrinker.Result> shrunk = differences.isEmpty() ? shrink(file, lines) : Optional.empty();
         Optional<Shrinker.Result> smaller =
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);

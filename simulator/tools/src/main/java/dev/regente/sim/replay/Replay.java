@@ -66,9 +66,9 @@ public final class Replay {
         List<String> differences = new ArrayList<>();
         choices.divergence()
                 .ifPresent(where -> differences.add("left the recording " + where
-                        + (watch.event < 0 ? "" : ", at event " + watch.event) + "; what comes after it is drawn"));
+                        + (watch.event < 0 ? "" : ", at event " + watch.event) + "; later choices are random"));
         if (choices.unused() > 0) {
-            differences.add(choices.unused() + " of " + file.choices().size() + " recorded choices were not asked for");
+            differences.add(choices.unused() + " of " + file.choices().size() + " recorded choices were not used");
         }
         String violation = RunFile.of(outcome).violation();
         if (!violation.equals(file.violation())) {

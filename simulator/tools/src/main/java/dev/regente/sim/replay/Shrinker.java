@@ -375,7 +375,7 @@ public final class Shrinker {
         if (wanted != null) {
             if (!broken.contains(wanted) && !properties(outcome.findings()).contains(wanted)) {
                 throw new IllegalArgumentException("in this run " + wanted + " is not broken; "
-                        + (broken.isEmpty() ? "nothing is" : "broken in it: " + String.join(", ", broken)));
+                        + (broken.isEmpty() ? "no property is" : "broken properties: " + String.join(", ", broken)));
             }
             return wanted;
         }

@@ -28,7 +28,7 @@ public final class StopAt {
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "\"" + text
-                            + "\" is no place to stop: write a time like 3.5s, an event's number like 812, term=4, or"
+                            + "\" is not a valid stopping point: write a time like 3.5s, an event's number like 812, term=4, or"
                             + " violation",
                     e);
         }

@@ -103,8 +103,8 @@ public final class Chart {
 
     private Chart add(Series more) {
         if (series.size() == MAX_SERIES) {
-            throw new IllegalArgumentException("a chart has at most " + MAX_SERIES
-                    + " series that can be told apart; choose some with --where AXIS=VALUE");
+            throw new IllegalArgumentException(
+                    "a chart has at most " + MAX_SERIES + " series; choose some with --where AXIS=VALUE");
         }
         series.add(more);
         return this;

@@ -85,7 +85,7 @@ public final class RunSummary {
         try (BufferedReader lines = Files.newBufferedReader(file)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.length() > LONGEST_ROW) {
-                    throw new IllegalArgumentException(file + " has a row of more than " + LONGEST_ROW + " letters");
+                    throw new IllegalArgumentException(file + " has a row of more than " + LONGEST_ROW + " characters");
                 }
                 summary.add(line);
             }
@@ -319,10 +319,10 @@ public final class RunSummary {
             }
         }
         if (series.isEmpty()) {
-            throw new IllegalArgumentException("no row has the number " + metric + " and the axis " + axis);
+            throw new IllegalArgumentException("no run has the metric " + metric + " and the axis " + axis);
         }
         Chart chart = new Chart(
-                        missing == 0 ? "" : missing + " runs without this number are left out",
+                        missing == 0 ? "" : missing + " runs without this metric are left out",
                         places.label(),
                         Axis.ofMetric(metric))
                 .computedBy(programs())
@@ -349,7 +349,7 @@ public final class RunSummary {
         List<Cell> cells = cells(List.of(metric));
         cells.removeIf(cell -> cell.sample.size() == 0);
         if (cells.isEmpty()) {
-            throw new IllegalArgumentException("no row has the number " + metric);
+            throw new IllegalArgumentException("no run has the metric " + metric);
         }
         Chart chart = new Chart("", Axis.ofMetric(metric), "share of all runs").computedBy(programs());
         for (Cell cell : cells) {

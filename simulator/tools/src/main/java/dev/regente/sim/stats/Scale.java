@@ -38,7 +38,7 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
     private static Scale logarithmic(double least, double most, double from, double to) {
         if (least <= 0) {
             throw new IllegalArgumentException(
-                    "a logarithmic axis has only numbers above 0, not " + Numbers.plain(least) + "; see --log");
+                    "a logarithmic axis needs numbers above 0, not " + Numbers.plain(least) + "; see --log");
         }
         List<Double> all = new ArrayList<>();
         all.add(1 / roundUp(1 / least));

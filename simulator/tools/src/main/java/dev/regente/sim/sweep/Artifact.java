@@ -120,7 +120,7 @@ public final class Artifact {
             }
             return HexFormat.of().formatHex(digest.digest());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available in this JVM", e);
         }
     }
 
@@ -140,7 +140,7 @@ public final class Artifact {
     public static Comparison compare(Path published, Path repeated) throws IOException {
         for (String file : List.of(SCENARIO, ROWS)) {
             if (!Files.isRegularFile(published.resolve(file))) {
-                throw new IllegalArgumentException(published + " is no artifact: there is no " + file + " in it");
+                throw new IllegalArgumentException(published + " is not an artifact: there is no " + file + " in it");
             }
         }
         if (Files.mismatch(published.resolve(SCENARIO), repeated.resolve(SCENARIO)) >= 0) {
@@ -177,7 +177,7 @@ public final class Artifact {
         }
         if (differing > 0) {
             return new Comparison(
-                    false, List.of(differing + " of " + runs + " runs have other results; the first: " + first));
+                    false, List.of(differing + " of " + runs + " runs have different results; the first: " + first));
         }
         String bytes =
                 labels.isEmpty() ? ", to the last byte" : "; their rows differ only in " + String.join(", ", labels);
@@ -192,7 +192,7 @@ public final class Artifact {
     private static Optional<String> difference(String published, String repeated, Set<String> labels)
             throws IOException {
         if (published == null || repeated == null) {
-            return Optional.of("one of the files ends before it");
+            return Optional.of("the run is missing from one of the files");
         }
         JsonNode then = JSON.readTree(published);
         JsonNode now = JSON.readTree(repeated);

@@ -43,7 +43,7 @@ public final class Fairness {
     /** Returns the warning for a comparison of a side that profits with one that waits. */
     public static String warning(String profiting, String waiting) {
         return "only " + profiting + " notices the closed connections of a crash, partition or cut, while " + waiting
-                + " waits for its timeout; with silent: true these faults close none";
+                + " waits for its timeout; for a fair comparison, set silent: true on these faults";
     }
 
     private static boolean closesConnections(Fault fault) {

@@ -115,8 +115,7 @@ public final class Merge {
             throw new IllegalArgumentException(missing + " of " + head.runs() + " runs are missing: "
                     + String.join(", ", ranges.subList(0, Math.min(NAMED_RANGES, ranges.size())))
                     + (more > 0 ? " and " + more + " more ranges" : "")
-                    + "; give the shards that have them, or start those that were stopped again: they go on where they"
-                    + " stopped");
+                    + "; add the missing shards, or restart the interrupted ones, which resume where they stopped");
         }
     }
 
@@ -132,8 +131,8 @@ public final class Merge {
      */
     String scenario() {
         if (head.scenario() == null) {
-            throw new IllegalArgumentException(
-                    files.get(0) + " is of an older version, which kept no scenario in it; run the sweep again");
+            throw new IllegalArgumentException(files.get(0)
+                    + " was written by an older version, which did not store the scenario; run the sweep again");
         }
         return head.scenario();
     }
@@ -210,7 +209,7 @@ public final class Merge {
         List<String> lines = new ArrayList<>();
         points.forEach((point, counts) -> lines.add((point.isEmpty() ? "all" : point) + ": " + counts[0] + " runs, "
                 + counts[1] + " failed"
-                + (counts[2] == 0 ? "" : ", " + counts[2] + " without a fault of the scenario (missedFaults)")
+                + (counts[2] == 0 ? "" : ", " + counts[2] + " in which a planned fault did not happen (missedFaults)")
                 + (counts[3] == 0 ? "" : ", " + counts[3] + " in which no node was elected")));
         if (lines.size() <= NAMED_POINTS) {
             return lines;

@@ -139,11 +139,11 @@ final class ShardFile implements AutoCloseable {
         Content content = read(file, Channels.newInputStream(channel));
         if (content.head() != null && !content.head().isSameShard(expected)) {
             throw new IllegalArgumentException(file + " belongs to another sweep, \""
-                    + content.head().name() + "\"; take another --out or delete it");
+                    + content.head().name() + "\"; choose another --out or delete it");
         }
         if (content.head() != null && !expected.program().equals(content.head().program())) {
             throw new IllegalArgumentException(file + " has runs of another build of the program, whose results may"
-                    + " differ; take another --out, or delete the file to run all again");
+                    + " differ; choose another --out, or delete the file to run all again");
         }
         content.rows().forEach(row -> done.set(shard.place(row.run())));
         channel.truncate(content.bytes());
@@ -210,7 +210,7 @@ final class ShardFile implements AutoCloseable {
             if (tab < 0 || !line.substring(tab + 1).equals(checksum(json) + '\n')) {
                 if (in.read() >= 0) {
                     throw new IllegalArgumentException(file + ", line " + (rows.size() + (head == null ? 1 : 2))
-                            + " is damaged, and more follows; delete the file and run this shard again");
+                            + " is damaged; delete the file and run this shard again");
                 }
                 return new Content(head, rows, offset);
             }
@@ -234,7 +234,7 @@ final class ShardFile implements AutoCloseable {
         } catch (JsonProcessingException e) {
             // not the head of a shard: rejected below
         }
-        throw new IllegalArgumentException(file + " is no shard of a sweep that this version reads");
+        throw new IllegalArgumentException(file + " is not a shard file that this version can read");
     }
 
     /** Reads a line with its line feed, which the last one may lack. */
@@ -247,7 +247,7 @@ final class ShardFile implements AutoCloseable {
                 line.write(next);
             }
             if (line.size() > MAX_LINE_BYTES) {
-                throw new IllegalArgumentException(file + " is no shard of a sweep: a line without end");
+                throw new IllegalArgumentException(file + " is not a shard file: a line is longer than 16 MiB");
             }
         } while (next >= 0 && next != '\n');
         return line.toString(StandardCharsets.UTF_8);

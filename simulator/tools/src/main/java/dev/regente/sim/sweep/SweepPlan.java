@@ -60,7 +60,7 @@ public final class SweepPlan {
             count = Long.MAX_VALUE;
         }
         if (count > MAX_RUNS) {
-            throw new IllegalArgumentException("a sweep has at most " + MAX_RUNS + " runs; take fewer values or seeds");
+            throw new IllegalArgumentException("a sweep has at most " + MAX_RUNS + " runs; use fewer values or seeds");
         }
         this.runs = (int) count;
         this.sweep.axes().forEach(this::checkForDecimalCommas);

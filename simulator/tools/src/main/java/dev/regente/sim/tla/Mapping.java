@@ -56,7 +56,7 @@ public record Mapping(
     public static Mapping read(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
         if (!name.matches("\\w+\\.tla") || name.equals(Validation.MODULE + ".tla")) {
-            throw new IllegalArgumentException("a mapping is a TLA+ module like VoteTrace.tla, not " + file);
+            throw new IllegalArgumentException("a mapping must be a TLA+ module like VoteTrace.tla, not " + file);
         }
         String module = name.substring(0, name.length() - ".tla".length());
         Map<String, String> files = new TreeMap<>(Map.of(name, text(file)));

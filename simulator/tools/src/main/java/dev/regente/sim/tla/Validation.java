@@ -76,7 +76,7 @@ public final class Validation {
         events += 1 + run.events().size();
         if (events > Recording.MAX_EVENTS) {
             throw new IllegalArgumentException("with " + name + " there are more than " + Recording.MAX_EVENTS
-                    + " events to validate; take fewer seeds at a time");
+                    + " events to validate; use fewer seeds at a time");
         }
         runs.add(run);
         recording.limits().forEach((constant, limit) -> limits.merge(constant, limit, Math::max));

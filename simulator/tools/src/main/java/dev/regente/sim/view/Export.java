@@ -45,7 +45,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         for (int node : nodes) {
             if (!all.contains(node)) {
                 throw new IllegalArgumentException(
-                        "--nodes: there is no node " + node + " in the trace; there is " + all);
+                        "--nodes: there is no node " + node + " in the trace; the nodes are " + all);
             }
         }
         List<Integer> shown = all.stream()
@@ -57,7 +57,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                         && shown.contains(event.path("node").asInt(-1)))
                 .toList();
         if (events.isEmpty()) {
-            throw new IllegalArgumentException("nothing happened there: widen --from, --to or --nodes");
+            throw new IllegalArgumentException("the selection has no events: widen --from, --to or --nodes");
         }
         return switch (format) {
             case SHIVIZ -> shiviz(events, shown);
@@ -161,7 +161,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         }
         if (lines == 0) {
             throw new IllegalArgumentException(
-                    "only heartbeats happened there: widen --from and --to, or give --heartbeats");
+                    "the selection has only heartbeats: widen --from and --to, or give --heartbeats");
         }
         return out.append(notation.end()).toString();
     }

@@ -72,7 +72,7 @@ public final class LiveServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             if (!isSameOrigin(exchange)) {
-                answer(exchange, 403, "text/plain", "only the page that this program printed may ask\n");
+                answer(exchange, 403, "text/plain", "request refused: use the address that sim serve printed\n");
                 return;
             }
             String what =
@@ -80,7 +80,7 @@ public final class LiveServer implements AutoCloseable {
             switch (what) {
                 case "GET /" -> sendPage(exchange);
                 case "GET /run", "POST /do", "POST /open", "POST /describe" -> handleApi(exchange, what);
-                default -> answer(exchange, 404, "text/plain", "there is nothing here\n");
+                default -> answer(exchange, 404, "text/plain", "page not found\n");
             }
         }
     }
@@ -124,7 +124,7 @@ public final class LiveServer implements AutoCloseable {
         String request = new String(body, StandardCharsets.UTF_8);
         try {
             if (body.length > MAX_BYTES) {
-                throw new IllegalArgumentException("more than " + MAX_BYTES + " bytes");
+                throw new IllegalArgumentException("the request has more than " + MAX_BYTES + " bytes");
             }
             String answer =
                     switch (what) {

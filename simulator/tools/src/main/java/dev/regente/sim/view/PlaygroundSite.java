@@ -60,10 +60,11 @@ public final class PlaygroundSite {
         Path page = folder.resolve(PAGE);
         if (Files.exists(page) && !Files.readString(page).contains(PlaygroundPage.ENGINE_ELEMENT)) {
             throw new IllegalArgumentException(
-                    "--site " + folder + " has another " + PAGE + ", which stays; name a new folder");
+                    "--site " + folder + " has another " + PAGE + ", which will not be overwritten; name a new folder");
         }
         if (address != null && (address.getHost() == null || !address.toString().matches("https?://[^?#]+"))) {
-            throw new IllegalArgumentException("--address is like https://me.github.io/elections/, not " + address);
+            throw new IllegalArgumentException(
+                    "--address must look like https://me.github.io/elections/, not " + address);
         }
         String base = address == null ? "" : address.toString().replaceFirst("/*$", "/");
         String canonical = address == null ? "" : "<link rel=\"canonical\" href=\"" + ViewerPage.escape(base) + "\">\n";

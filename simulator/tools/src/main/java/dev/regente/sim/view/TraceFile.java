@@ -36,7 +36,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         List<TraceFile> all = readAll(file);
         if (all.size() > 1) {
             throw new IllegalArgumentException(file + " holds the traces of " + all.size()
-                    + " processes; bring them together first: sim view " + file + " --trace FILE");
+                    + " processes; merge them first: sim view " + file + " --trace FILE");
         }
         return all.get(0);
     }
@@ -123,14 +123,14 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
             }
             if (all.isEmpty()) {
                 throw new IllegalArgumentException(
-                        name + " is no trace: its first line does not say \"format\": \"" + RunTrace.FORMAT + "\"");
+                        name + " is not a trace: its first line does not say \"format\": \"" + RunTrace.FORMAT + "\"");
             }
             return all;
         }
 
         private ObjectNode checked(ObjectNode head) {
             if (!RunTrace.FORMAT.equals(head.path("format").asText())) {
-                throw new IllegalArgumentException(name + " is no trace: its format is " + head.path("format"));
+                throw new IllegalArgumentException(name + " is not a trace: its format is " + head.path("format"));
             }
             if (head.path("version").asInt() != RunTrace.VERSION) {
                 throw new IllegalArgumentException(name + " is a trace of version " + head.path("version")
@@ -146,7 +146,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 nextLine = in.readLine();
                 number++;
                 if (line.length() > MAX_LINE_LENGTH) {
-                    throw new IllegalArgumentException(name + ", line " + number + " is longer than a line of a trace");
+                    throw new IllegalArgumentException(name + ", line " + number + " is too long for a trace");
                 }
                 ObjectNode object = parse(line);
                 if (object != null) {
@@ -154,7 +154,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 }
                 boolean isIncomplete = number > 1 && (nextLine == null || nextLine.startsWith(HEAD));
                 if (!isIncomplete) {
-                    throw new IllegalArgumentException(name + ", line " + number + " is no line of a trace");
+                    throw new IllegalArgumentException(name + ", line " + number + " is not a valid trace line");
                 }
             }
             return null;

@@ -115,7 +115,7 @@ public final class TraceMerge {
         ObjectNode its = file.head();
         if (!its.path("origin").asText().equals("node")) {
             throw new IllegalArgumentException(
-                    "only traces of nodes are brought together; one of these is of a " + its.path("origin"));
+                    "only traces of real nodes can be merged, but one file has the origin " + its.path("origin"));
         }
         if (!its.path("name").equals(head.path("name"))) {
             throw new IllegalArgumentException(

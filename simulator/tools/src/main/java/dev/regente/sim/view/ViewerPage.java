@@ -91,7 +91,7 @@ public final class ViewerPage implements AutoCloseable {
         for (int i = 0; i < marks.size(); i++) {
             int at = template.indexOf(marks.get(i), from);
             if (at < 0) {
-                throw new IllegalStateException("the page has no place for " + marks.get(i));
+                throw new IllegalStateException("the page template has no placeholder " + marks.get(i));
             }
             out.append(template, from, at).append(texts.get(i));
             from = at + marks.get(i).length();

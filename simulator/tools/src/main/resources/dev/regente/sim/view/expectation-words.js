@@ -37,18 +37,18 @@ const ExpectationWords = {
     "tokens-only-grow 0": ["tokens only grow", "os tokens só crescem"],
   },
   other: ["the condition “{0}” holds", "vale a condição “{0}”"],
-  not: ["it is not so that {0}", "não é verdade que {0}"],
+  not: ["it is not true that {0}", "não é verdade que {0}"],
 
   /** The forms of an expectation, and what it means that one is not met. `p` and `q` are properties. */
   forms: [
     [/^always not (?<p>.+)$/, "{p}, which is not allowed", "{p}, o que não é permitido"],
-    [/^always (?<p>.+)$/, "it is not always so that {p}", "nem sempre {p}"],
+    [/^always (?<p>.+)$/, "it is not always true that {p}", "nem sempre {p}"],
     [/^sometimes (?<p>.+)$/, "it never happens that {p}", "em nenhum momento {p}"],
     [/^eventually (?<p>.+) within (?<time>\S+) after the last fault$/, "it takes more than {time} after the last fault until {p}", "passam mais de {time} desde a última falha sem que isto aconteça: {p}"],
     [/^(?<p>.+) leads to (?<q>.+) within (?<time>\S+)$/, "after {p}, it takes more than {time} until {q}", "depois que {p}, passam mais de {time} sem que isto aconteça: {q}"],
     [/^leader at (?<time>\S+): nobody$/, "at {time} a node still leads", "aos {time} um nó ainda lidera"],
-    [/^leader at (?<time>\S+): (?<node>\d+)$/, "at {time} node {node} is not the one leader", "aos {time} o nó {node} não é o único líder"],
-    [/^at (?<time>\S+): (?<p>.+)$/, "at {time} it is not so that {p}", "aos {time} não é verdade que {p}"],
+    [/^leader at (?<time>\S+): (?<node>\d+)$/, "at {time} node {node} is not the only leader", "aos {time} o nó {node} não é o único líder"],
+    [/^at (?<time>\S+): (?<p>.+)$/, "at {time} it is not true that {p}", "aos {time} não é verdade que {p}"],
   ],
 
   /** Says what happens if this rule of the simulator is broken; undefined if there is no such rule. */

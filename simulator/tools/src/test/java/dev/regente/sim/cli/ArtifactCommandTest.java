@@ -123,10 +123,11 @@ class ArtifactCommandTest extends CommandTest {
         assertThat(compare("results")).isEqualTo(1);
         assertThat(out.toString())
                 .containsPattern(
-                        "1 of 12 runs have other results; the first: run 7, seed 5: events was 9(\\d+) and is \\1");
+                        "1 of 12 runs have different results; the first: run 7, seed 5: events was 9(\\d+) and is \\1");
         Files.writeString(rows, text.substring(0, text.indexOf("{\"i\":10")));
         assertThat(compare("results")).isEqualTo(1);
-        assertThat(out.toString()).contains("2 of 12 runs have other results; the first: one of the files ends");
+        assertThat(out.toString())
+                .contains("2 of 12 runs have different results; the first: the run is missing from one of the files");
         Files.writeString(rows, text.replaceAll("}\n", ",\"regente\":\"0.9\"}\n"));
         assertThat(compare("results")).isZero();
         assertThat(out.toString()).contains("all 12 runs have the same results; their rows differ only in regente");
@@ -148,6 +149,8 @@ class ArtifactCommandTest extends CommandTest {
         assertThat(folder.resolve(".new.part")).doesNotExist();
         assertThat(sim("artifact", results)).isEqualTo(2);
         assertThat(sim("artifact", results, "--compare", folder.toString())).isEqualTo(2);
-        assertThat(err.toString()).contains("name a new folder with --out").contains("is no artifact: there is no");
+        assertThat(err.toString())
+                .contains("use --out DIR to write an artifact")
+                .contains("is not an artifact: there is no");
     }
 }

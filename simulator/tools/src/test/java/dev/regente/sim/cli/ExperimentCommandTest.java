@@ -42,9 +42,9 @@ class ExperimentCommandTest extends CommandTest {
     @Test
     void invalidArgumentsGiveOneLine() {
         assertThat(sim("experiment", "cards")).isEqualTo(2);
-        assertThat(err.toString()).containsPattern("there is no experiment \"cards\"; there is .*dice");
+        assertThat(err.toString()).containsPattern("there is no experiment \"cards\"; available experiments: .*dice");
         err.getBuffer().setLength(0);
         assertThat(sim("experiment", "dice", "--runs", "0")).isEqualTo(2);
-        assertThat(err.toString().strip()).isEqualTo("--runs is 1 or more, not 0");
+        assertThat(err.toString().strip()).isEqualTo("--runs must be 1 or more, not 0");
     }
 }

@@ -120,7 +120,7 @@ class ExploreCommandTest extends CommandTest {
     @ParameterizedTest
     @CsvSource({
         "--terms, any, terms must be 0 or more",
-        "--terms, 0, terms is at least 1",
+        "--terms, 0, terms must be at least 1",
         "--nodes, -1, nodes must be 0 or more",
         "--tick-millis, any, tick-millis must be 0 or more",
     })
@@ -173,7 +173,8 @@ class ExploreCommandTest extends CommandTest {
                         "--html",
                         folder.resolve("a.html").toString()))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("chang-roberts-tla runs none: its steps are printed");
+        assertThat(err.toString())
+                .contains("chang-roberts-tla has no kernels; leave these options out to see its steps as text");
         assertThat(sim("explore", "heartbeats", "--html", folder.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is a directory; name a file");
         assertThat(out.toString()).doesNotContain("generated");
@@ -209,11 +210,11 @@ class ExploreCommandTest extends CommandTest {
     @CsvSource({
         "nothing-of-this-name, --no-estimate, neither a file nor a bundled scenario",
         "chang-roberts-tla, --nodes=9, 2 to 8 nodes",
-        "chang-roberts-tla, --crashes=1, knows no crashes",
-        "chang-roberts-tla, --strategy=best, a strategy is",
+        "chang-roberts-tla, --crashes=1, does not support the bound crashes",
+        "chang-roberts-tla, --strategy=best, the strategy must be",
         "chang-roberts-tla, --threads=0, threads",
-        "principal-returns, --ticks=any, ticks is from 0 to 30",
-        "principal-returns, --slow-disk=2, 'slow-disk is 0 or 1, not 2'",
+        "principal-returns, --ticks=any, ticks must be from 0 to 30",
+        "principal-returns, --slow-disk=2, 'slow-disk must be 0 or 1, not 2'",
         "principal-returns, --network=odd, 'multiset, set or fifo'",
         "principal-returns, --without=odd, unknown rule"
     })

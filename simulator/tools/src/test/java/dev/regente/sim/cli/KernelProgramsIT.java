@@ -131,7 +131,9 @@ class KernelProgramsIT extends CommandTest {
                     .orElseThrow();
         }
         assertStatus(1, "replay", run.toString(), "-k", GOSSIP);
-        assertThat(out + "" + err).contains("two-self-styled-leaders").doesNotContain("not the run recorded");
+        assertThat(out + "" + err)
+                .contains("two-self-styled-leaders")
+                .doesNotContain("replay differs from the recording");
         sim("shrink", run.toString(), "-k", GOSSIP, "--out", in("small.run"));
         assertThat(out + "" + err).contains("small.run --kernel " + GOSSIP);
         assertStatus(1, "replay", in("small.run"), "-k", GOSSIP);
@@ -172,7 +174,7 @@ class KernelProgramsIT extends CommandTest {
     /** Each program answers {@code hello} and {@code create}, and then writes the line. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            debugging                                                  | wrote a line that is no reply: debugging
+            debugging                                                  | wrote a line that is not a valid reply: debugging
             {"effects":[{"type":"shout"}]}                             | there is no effect "shout"
             {"effects":[{"type":"send","to":1,"message":0}]}           | a message to self
             {"effects":[{"type":"publish","notice":{"$type":"King"}}]} | there is no $type "King"

@@ -152,7 +152,7 @@ class PaperScenarioTest extends CommandTest {
                 "edu.example.None; there is no class edu.example.None",
                 "java.lang.String; does not implement",
                 "dev.regente.sim.algorithm.paper.PhiAccrual; has no public constructor",
-                "edu.example.StaticPartThrows; its static part threw java.lang.NumberFormatException",
+                "edu.example.StaticPartThrows; its static initializer threw java.lang.NumberFormatException",
             })
     void unusableClassIsRejected(String name, String message) throws IOException {
         assertThat(sim(
@@ -208,7 +208,7 @@ class PaperScenarioTest extends CommandTest {
                 .isZero();
         assertThat(Files.readString(record)).contains("\n  ids: [").doesNotContain("shuffle");
         assertThat(sim("replay", record.toString())).isZero();
-        assertThat(out.toString()).contains("the same run as recorded, to the last bit");
+        assertThat(out.toString()).contains("the replay is identical to the recording");
         assertThat(sim("run", file.toString(), "--set", "shuffle=yes")).isEqualTo(2);
         assertThat(err.toString()).contains("true or false, not \"yes\"");
     }
@@ -312,7 +312,7 @@ class PaperScenarioTest extends CommandTest {
                 .contains("{\"seed\":3,\"metric\":\"electionMessages.sent\",\"a\":64.0,\"b\":80.0}");
         assertThat(sim("compare", paper.toString(), paper.toString(), "--seeds", "7..3"))
                 .isEqualTo(2);
-        assertThat(err.toString()).contains("--seeds is from the smaller to the larger");
+        assertThat(err.toString()).contains("--seeds must be an ascending range");
     }
 
     @Test

@@ -66,7 +66,7 @@ class ReplayCommandTest extends CommandTest {
         assertThat(sim("replay", file.toString())).isOne();
         assertThat(out.toString())
                 .contains("VIOLATED: no-stale-writes at ")
-                .contains("the same run as recorded, to the last bit");
+                .contains("the replay is identical to the recording");
         assertThat(Files.size(file)).isLessThan(100_000);
     }
 
@@ -94,7 +94,7 @@ class ReplayCommandTest extends CommandTest {
         process.waitFor();
         assertThat(process.exitValue()).isOne();
         assertThat(Files.readString(text, StandardCharsets.ISO_8859_1))
-                .contains("the same run as recorded, to the last bit");
+                .contains("the replay is identical to the recording");
     }
 
     @Test
@@ -106,8 +106,8 @@ class ReplayCommandTest extends CommandTest {
                 .contains("*Elected[token=0]")
                 .contains("* leader = 5   (was 0)")
                 .contains("BROKEN: one-leader-at-a-time")
-                .contains("s needs a node's number, like s 1; there is [n1, n2, n3, n4, n5]")
-                .contains("\"x\" is no command");
+                .contains("s needs a node's number, like s 1; the nodes are [n1, n2, n3, n4, n5]")
+                .contains("\"x\" is not a command");
         String end = steps("v", "v", "v", "v");
         assertThat(end).contains("BROKEN: no-stale-writes").contains("the run is over");
     }
@@ -168,7 +168,7 @@ class ReplayCommandTest extends CommandTest {
         Path branch = folder.resolve("branch.run");
         assertThat(sim("replay", file.toString(), "--branch", "5=0", "--out", branch.toString()))
                 .isEqualTo(2);
-        assertThat(err.toString()).startsWith("nothing was chosen at event 5; something was at ");
+        assertThat(err.toString()).startsWith("nothing was chosen at event 5; nearby events with choices: ");
         String near = err.toString().replaceAll("(?s).* ([0-9]+) \\(node/[0-9]+/timer=.*", "$1");
         assertThat(near).matches("[0-9]+");
 
@@ -179,7 +179,7 @@ class ReplayCommandTest extends CommandTest {
         assertThat(other.scenario()).isEqualTo(one.scenario());
         assertThat(other.fingerprint()).isNotEqualTo(one.fingerprint());
         assertThat(sim("replay", branch.toString())).isBetween(0, 1);
-        assertThat(out.toString()).contains("the same run as recorded, to the last bit");
+        assertThat(out.toString()).contains("the replay is identical to the recording");
         // up to that event the runs are equal
         int until = Integer.parseInt(near) - 1;
         assertThat(sim("replay", file.toString(), "--until", "" + until)).isZero();

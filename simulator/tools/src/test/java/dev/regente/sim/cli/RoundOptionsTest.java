@@ -49,7 +49,11 @@ class RoundOptionsTest extends CommandTest {
         assertThat(sim("replay", file("a.run"), "--until", "3ms")).isZero();
         assertThat(sim("export", file("a.jsonl"), "--format", "mermaid")).isZero();
         assertThat(out.toString())
-                .contains("node 2 & <b>n2</b>: seed", "node 2 leads", "leader at 500ms: 2", "the same run as recorded")
+                .contains(
+                        "node 2 & <b>n2</b>: seed",
+                        "node 2 leads",
+                        "leader at 500ms: 2",
+                        "the replay is identical to the recording")
                 .contains("n2->>n0: ELECTION [0,2]")
                 .doesNotContainPattern("\\b(n|node |finalLeader +)[139]\\b");
         assertThat(Files.readString(folder.resolve("a.jsonl")))
@@ -118,9 +122,9 @@ class RoundOptionsTest extends CommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             --set ids=[0,1,2,3,4,5,6,7,8,9,10,11,12] | select some, like --nodes 0,1,2
             --nodes 0,1                              | there is no node 1
-            --rounds 3..2                            | --rounds is a range
+            --rounds 3..2                            | --rounds must be a range
             --rounds 50..60                          | there is no round 50; the last is 7
-            --lang de                                | --lang is en or pt
+            --lang de                                | --lang must be en or pt
             """)
     void wrongChoiceIsRefused(String options, String message) throws IOException {
         assertThat(run(Stream.concat(Stream.of("--svg", file("a.svg")), Stream.of(options.split(" ")))

@@ -54,7 +54,7 @@ class SimCommandTest extends CommandTest {
         for (String command : List.of("run", "serve", "explore")) {
             assertThat(sim(command, run.toString())).isEqualTo(2);
             assertThat(err.toString())
-                    .contains("kept.run is a recorded run and no scenario: sim replay ")
+                    .contains("kept.run is a recorded run, not a scenario: sim replay ")
                     .doesNotContain("YAML");
         }
     }
@@ -111,7 +111,7 @@ class SimCommandTest extends CommandTest {
         assertThat(sim("replay", lines.get(0).substring(prefix.length()), "--trace"))
                 .isEqualTo(1);
         assertThat(out.toString())
-                .contains("the same run as recorded, to the last bit")
+                .contains("the replay is identical to the recording")
                 .contains("received");
     }
 
@@ -121,7 +121,9 @@ class SimCommandTest extends CommandTest {
                 Files.writeString(folder.resolve("wrong.yaml"), "until: 1s\nexpect: { always: [not agreed-leader] }\n");
         // nobody can create a directory below a file, not even root
         assertThat(sim("run", file.toString(), "--failures", file + "/kept")).isEqualTo(1);
-        assertThat(err.toString()).startsWith("the failing run is not kept: ").contains("--failures");
+        assertThat(err.toString())
+                .startsWith("could not save the failing run: ")
+                .contains("--failures");
         assertThat(err.toString().lines()).hasSize(1);
     }
 
@@ -136,7 +138,8 @@ class SimCommandTest extends CommandTest {
             """);
         assertThat(sim("run", file.toString())).isZero();
         assertThat(out.toString())
-                .contains("match COORDINATR 3->2 struck nothing: no COORDINATR was sent; did you mean \"COORDINATOR\"?")
+                .contains(
+                        "match COORDINATR 3->2 matched no message: no COORDINATR was sent; did you mean \"COORDINATOR\"?")
                 .doesNotContain("match COORDINATOR 3->1");
     }
 
@@ -155,13 +158,13 @@ class SimCommandTest extends CommandTest {
                 .contains(
                         "never reached: { at: 3s, crash: 3 }; the run ends at 2s (until)",
                         "never reached: leader at 4s: 2; the run ends at 2s (until)",
-                        "nothing to see for no-stale-writes: only workload: { app: register } writes",
+                        "nothing to check for no-stale-writes: only workload: { app: register } writes",
                         "as expected: leader at 2s: 3")
                 .noneMatch(line -> line.startsWith("never reached") && line.contains("pause"));
         out.getBuffer().setLength(0);
         assertThat(sim("run", file.toString(), "--set", "until=5s", "--set", "workload.app=register"))
                 .isZero();
-        assertThat(out.toString()).doesNotContain("never reached", "nothing to see");
+        assertThat(out.toString()).doesNotContain("never reached", "nothing to check");
     }
 
     @Test
@@ -191,7 +194,8 @@ class SimCommandTest extends CommandTest {
         out.getBuffer().setLength(0);
         assertThat(sim("sweep", file.toString(), "--seeds", "0..2", "--quiet", "--out", folder.toString()))
                 .isZero();
-        assertThat(out.toString()).contains("all: 3 runs, 0 failed, 3 without a fault of the scenario (missedFaults)");
+        assertThat(out.toString())
+                .contains("all: 3 runs, 0 failed, 3 in which a planned fault did not happen (missedFaults)");
         try (Stream<Path> files = Files.list(folder)) {
             Path rows = files.filter(each -> each.toString().endsWith(".jsonl"))
                     .findFirst()
@@ -226,7 +230,7 @@ class SimCommandTest extends CommandTest {
     /** Status 1 would mean a violation, and a batch system would count the shard as complete. */
     @Test
     void internalErrorGivesStatusSeventyAndOneLine() {
-        assertInternalError("memory ran out, and there is no result", () -> {
+        assertInternalError("out of memory, so there is no result", () -> {
             throw new OutOfMemoryError("Java heap space");
         });
         assertInternalError("java.lang.IllegalStateException: two lines at dev.regente.sim.cli.SimCommandTest", () -> {

@@ -148,7 +148,7 @@ class SummaryCommandTest extends CommandTest {
         assertThat(err.toString()).contains("no run has cluster.algorithm=raft: the values are raft-like, bully");
         words[4] = "--name=cluster.algorithm=raft-like";
         assertThat(sim(words)).isEqualTo(2);
-        assertThat(err.toString()).contains("--name is AXIS=VALUE=NAME");
+        assertThat(err.toString()).contains("--name must be AXIS=VALUE=NAME");
     }
 
     /** A dozen colours and markers can be told apart; with more, a reader would take one series for another. */
@@ -167,7 +167,7 @@ class SummaryCommandTest extends CommandTest {
                         .isEqualTo(series == 12 ? 0 : 2);
             }
         }
-        assertThat(err.toString()).contains("at most 12 series that can be told apart; choose some with --where");
+        assertThat(err.toString()).contains("at most 12 series; choose some with --where");
         assertThat(folder.resolve("13.svg")).doesNotExist();
     }
 

@@ -38,7 +38,7 @@ class TimelineTest {
                 .startsWith("    0.014 s  node 5 leads", "    5.000 s  node 5 crashes")
                 .contains(
                         "    5.000 s  the network splits: [[1, 2], [3, 4]]",
-                        "   at the end  nobody leads: 3 of 5 nodes are needed, 4 run, and at most 2 of them hear each other");
+                        "   at the end  nobody leads: 3 of 5 nodes are needed, 4 are running, and at most 2 of them can reach each other");
         assertThat(sim("shrink", record, "--time", "2s"))
                 .contains("nobody leads at the end: ")
                 .contains("are needed");
@@ -46,6 +46,6 @@ class TimelineTest {
 
     @Test
     void timelineShowsTwoLeadersAtOnce() {
-        assertThat(sim("run", "a-partition-makes-two-leaders")).contains("node 2 leads, beside node 5");
+        assertThat(sim("run", "a-partition-makes-two-leaders")).contains("node 2 leads, at the same time as node 5");
     }
 }

@@ -110,7 +110,8 @@ class ValidateCommandIT extends CommandTest {
 
         assertThat(out + "" + err).contains(said);
         assertThat(err.toString()).contains("warning: the mapping never compares the kernel's state");
-        assertThat(err.toString().contains("warning: the model need not move")).isEqualTo(status == 2);
+        assertThat(err.toString().contains("warning: the model matches the runs without taking a step"))
+                .isEqualTo(status == 2);
         assertThat(err.toString().contains("warning: the model has no")).isEqualTo(said.contains("warning"));
     }
 

@@ -76,7 +76,7 @@ class ViewCommandsTest extends CommandTest {
         Path run = folder.resolve("chosen.run");
         RunFiles.save(file, run);
         assertThat(sim("replay", run.toString(), "--html", file("chosen.html"))).isLessThan(2);
-        assertThat(out.toString()).contains("the same run as recorded, to the last bit");
+        assertThat(out.toString()).contains("the replay is identical to the recording");
         assertThat(Path.of(file("chosen.html"))).isNotEmptyFile();
         assertThat(sim("replay", run.toString(), "--until", "1s")).isEqualTo(2);
         assertThat(err.toString()).contains("this run has manual steps").hasLineCount(1);

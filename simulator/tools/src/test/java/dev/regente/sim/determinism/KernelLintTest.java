@@ -116,7 +116,7 @@ class KernelLintTest {
     void iterationOverHashCollectionIsFoundButNotOverSortedOne() {
         assertThat(KernelLint.of(HashWalk.class))
                 .extracting(KernelLint.Finding::what)
-                .anyMatch(what -> what.startsWith("goes through a Set.iterator, and new HashSet is used in line"));
+                .anyMatch(what -> what.startsWith("iterates with Set.iterator, and new HashSet is used in line"));
         assertThat(KernelLint.of(Clean.class)).isEmpty();
     }
 

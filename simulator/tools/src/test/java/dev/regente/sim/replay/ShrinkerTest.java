@@ -144,7 +144,7 @@ class ShrinkerTest {
                 .hasMessage("this run breaks several properties; choose one with --property: one-leader-at-a-time,"
                         + " one-leader-per-term");
         assertThatThrownBy(() -> new Shrinker(several).property("one-view").shrink())
-                .hasMessage("in this run one-view is not broken; broken in it: one-leader-at-a-time,"
+                .hasMessage("in this run one-view is not broken; broken properties: one-leader-at-a-time,"
                         + " one-leader-per-term");
         RunFile found = RunFile.of(FailingRuns.bundled("a-partition-makes-two-leaders"));
         int[] left = {60};

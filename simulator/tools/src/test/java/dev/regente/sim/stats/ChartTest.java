@@ -110,7 +110,7 @@ class ChartTest {
                         .line("l", fromZero)
                         .logarithmic(false, true)
                         .svg())
-                .withMessageContaining("a logarithmic axis has only numbers above 0, not 0");
+                .withMessageContaining("a logarithmic axis needs numbers above 0, not 0");
         assertThat(new Chart("", "x", "y")
                         .points("interval below 0", List.of(new Point(1, 1, 3)))
                         .logarithmic(true, true)

@@ -161,7 +161,7 @@ class SweepTest {
         byte[] damaged = bytes.clone();
         damaged[bytes.length / 2] ^= 1;
         Files.write(file, damaged);
-        assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("is damaged, and more follows");
+        assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("is damaged");
         Files.write(file, bytes);
         SweepPlan before = plan;
         plan = new SweepPlan(new ScenarioSource("heartbeats", YAML), List.of(), new Sweep(List.of(), 0, 9));

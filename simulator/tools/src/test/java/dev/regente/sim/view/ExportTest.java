@@ -98,9 +98,9 @@ class ExportTest {
     @Test
     void selectionWithoutEventsIsRejectedWithTheReason() {
         assertThatThrownBy(() -> new Export(Export.Format.MERMAID, 0, 10, Set.of(7), false).of(small()))
-                .hasMessage("--nodes: there is no node 7 in the trace; there is [1, 2, 3]");
+                .hasMessage("--nodes: there is no node 7 in the trace; the nodes are [1, 2, 3]");
         assertThatThrownBy(() -> new Export(Export.Format.MERMAID, 8_000_000, 9_000_000, Set.of(), false).of(small()))
-                .hasMessageContaining("nothing happened there");
+                .hasMessageContaining("the selection has no events");
         assertThatThrownBy(() -> new Export(Export.Format.PLANTUML, 4_900_000, 5_100_000, Set.of(), false).of(small()))
                 .hasMessageContaining("only heartbeats");
     }
@@ -110,9 +110,10 @@ class ExportTest {
         assertThat(small().events()).hasSize(9);
         String good = Files.readString(Path.of("src/test/resources/traces/small.jsonl"));
         Path damaged = Files.writeString(folder.resolve("d.jsonl"), good.replaceFirst("\"event\":4,", "\"event\":4"));
-        assertThatThrownBy(() -> TraceFile.read(damaged)).hasMessageContaining("d.jsonl, line 6 is no line of a trace");
+        assertThatThrownBy(() -> TraceFile.read(damaged))
+                .hasMessageContaining("d.jsonl, line 6 is not a valid trace line");
         Path other = Files.writeString(folder.resolve("o.jsonl"), "{}\n");
-        assertThatThrownBy(() -> TraceFile.read(other)).hasMessageContaining("is no trace");
+        assertThatThrownBy(() -> TraceFile.read(other)).hasMessageContaining("is not a trace");
         Path newer = Files.writeString(folder.resolve("n.jsonl"), good.replaceFirst("\"version\":1", "\"version\":2"));
         assertThatThrownBy(() -> TraceFile.read(newer)).hasMessageContaining("version 2");
     }

@@ -140,9 +140,9 @@ class StoryIT {
                 silent 3.004 Nodes 1 and 2 hear no leader | Their connections to node 5 are closed.
                 two-leaders 3.254 Node 2 leads too: two leaders at once\
                  | Nodes 3, 4 and 5 have higher numbers, but did not answer. Node 1 asked node 2, and gave way.
-                healed 8.000 All hear each other again
-                retires 8.004 Node 2 leads no more | There is another leader.
-                end 19.952 At the end node 5 leads | All others that run follow it.""");
+                healed 8.000 The partition heals
+                retires 8.004 Node 2 steps down | There is another leader.
+                end 19.952 At the end node 5 leads | All other running nodes follow it.""");
         assertThat(storyOf("a-lost-coordinator-message-costs-another-election", "en"))
                 .isEqualTo("""
                 start 0.000 4 nodes start | None of them leads yet.
@@ -150,18 +150,18 @@ class StoryIT {
                  | Node 5 has a higher number, but did not answer. Nodes 2 and 3 asked node 4, and gave way.
                 lost 0.501 COORDINATOR from 4 to 2 is lost | Node 2 does not hear that node 4 leads.
                 again 1.002 Node 2 begins another election | It never heard who won.
-                end 2.004 At the end node 4 leads | All others that run follow it.""");
+                end 2.004 At the end node 4 leads | All other running nodes follow it.""");
         assertThat(storyOf("a-suspended-machine-wakes-up-believing-its-lease", "en"))
                 .isEqualTo("""
                 start 0.000 5 nodes start | None of them leads yet.
                 leads 0.014 Node 5 leads\
                  | No node has a higher number. Nodes 1, 2, 3 and 4 asked node 5, and gave way. 5 of 5 nodes vote for it.
-                down 5.000 Node 5 stands still | Node 5 was the leader.
+                down 5.000 Node 5 is paused | Node 5 was the leader.
                 leads 5.423 Node 4 leads | Node 5 has a higher number, but did not answer.\
                  4 of 5 nodes vote for it.
-                two-leaders 8.000 Node 5 goes on, and still believes that it leads | 4 and 5 lead at the same time.
-                retires 8.016 Node 5 leads no more | There is another leader.
-                end 29.925 At the end node 4 leads | All others that run follow it.""");
+                two-leaders 8.000 Node 5 resumes, and still believes that it leads | 4 and 5 lead at the same time.
+                retires 8.016 Node 5 steps down | There is another leader.
+                end 29.925 At the end node 4 leads | All other running nodes follow it.""");
         assertThat(storyOf("a-cut-ring-closes-into-two", "en")).isEqualTo("""
                 start 0.000 5 nodes start | None of them leads yet.
                 leads 0.005 Node 5 leads | The election message came back round the ring with its number.
@@ -169,9 +169,9 @@ class StoryIT {
                 silent 3.004 Nodes 1 and 2 hear no leader | Their connections to node 5 are closed.
                 two-leaders 3.140 Node 2 leads too: two leaders at once\
                  | The election message came back round the ring with its number.
-                healed 10.000 All hear each other again
-                retires 10.004 Node 2 leads no more | There is another leader.
-                end 29.910 At the end node 5 leads | All others that run follow it.""");
+                healed 10.000 The partition heals
+                retires 10.004 Node 2 steps down | There is another leader.
+                end 29.910 At the end node 5 leads | All other running nodes follow it.""");
         assertThat(storyOf("a-stall-after-the-lease-check-writes-too-late", "pt"))
                 .isEqualTo("""
                 start 0.000 3 nós são iniciados | Nenhum deles lidera ainda.
@@ -297,7 +297,7 @@ class StoryIT {
         assertThat(storyOf("a-lossy-network-makes-two-coordinators", "en"))
                 .contains("two-leaders 38.940 Node 2 leads too: two leaders at once"
                         + " | Its question to nodes 4 and 5 and the answer of node 3 were lost:"
-                        + " so 2 leads, though 3, 4 and 5 live.");
+                        + " so 2 leads, though 3, 4 and 5 are alive.");
     }
 
     @Test
@@ -321,7 +321,7 @@ class StoryIT {
         Files.writeString(Path.of(trace("lost-by-hand")), run.trace());
         assertThat(storyOf("lost-by-hand", "en"))
                 .contains("You lose ELECTION from 3 to 4")
-                .contains("Node 3 leads | You lost its question to node 4: so 3 leads, though 4 lives.");
+                .contains("Node 3 leads | You lost its question to node 4: so 3 leads, though 4 is alive.");
     }
 
     @Test

@@ -176,7 +176,7 @@ class TraceMergeTest {
                         head(2, "b", 1).replace("orders", "others") + event(0, 0, 2, receivedMessage("m", 1))))
                 .hasMessageContaining("two clusters");
         assertThatThrownBy(() -> merge(head(1, "a", 1).replace("\"node\",", "\"simulation\",")))
-                .hasMessageContaining("only traces of nodes");
+                .hasMessageContaining("only traces of real nodes");
         assertThatThrownBy(() -> merge(head(1, "a", 1))).hasMessageContaining("no event");
     }
 }

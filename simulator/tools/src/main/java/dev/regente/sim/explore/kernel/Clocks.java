@@ -24,11 +24,11 @@ final class Clocks {
         int jumps = bounds.get(Bound.TICKS);
         int driftPpm = bounds.get(Bound.DRIFT_PPM);
         if (jumps < 0 || jumps > MAX_JUMPS) {
-            throw new IllegalArgumentException("ticks is from 0 to " + MAX_JUMPS + ": time would have no end");
+            throw new IllegalArgumentException("ticks must be from 0 to " + MAX_JUMPS + ", to keep the search finite");
         }
         if (driftPpm < 0 || driftPpm > MAX_DRIFT_PPM) {
             throw new IllegalArgumentException(
-                    "drift-ppm is from 0 to " + MAX_DRIFT_PPM + " millionths, not " + driftPpm);
+                    "drift-ppm must be from 0 to " + MAX_DRIFT_PPM + " millionths, not " + driftPpm);
         }
         if (driftPpm > 0 && (jumps > MAX_DRIFTING_JUMPS || nodes.size() > MAX_DRIFTING_NODES)) {
             throw new IllegalArgumentException("with drift-ppm at most " + MAX_DRIFTING_JUMPS + " ticks and "

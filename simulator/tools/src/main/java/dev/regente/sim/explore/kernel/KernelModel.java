@@ -70,7 +70,8 @@ public final class KernelModel implements Model<SystemState> {
             if (kind.bound() != null) {
                 int number = bounds.get(kind.bound());
                 if (number > MAX_COUNTED) {
-                    throw new IllegalArgumentException(kind.bound().word() + " is at most " + MAX_COUNTED + ", or any");
+                    throw new IllegalArgumentException(
+                            kind.bound().word() + " must be at most " + MAX_COUNTED + ", or any");
                 }
                 limits[kind.bound().ordinal()] = number;
             }

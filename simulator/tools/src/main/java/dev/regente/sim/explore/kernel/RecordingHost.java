@@ -77,8 +77,8 @@ final class RecordingHost implements Host<Object> {
     @Override
     public int choose(String label, int n) {
         if (n < 1 || n > MAX_CHOICES) {
-            throw new IllegalArgumentException(
-                    "a choice of " + n + " (" + label + "): exploration tries all, and takes at most " + MAX_CHOICES);
+            throw new IllegalArgumentException("choice \"" + label + "\" has " + n
+                    + " values; explore tries every value, and supports 1 to " + MAX_CHOICES);
         }
         values.add(n);
         labels.add(label);
@@ -101,7 +101,7 @@ final class RecordingHost implements Host<Object> {
     @Override
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         if (atMostNanos < atLeastNanos) {
-            throw new IllegalArgumentException("timer " + timer + ": an empty range");
+            throw new IllegalArgumentException("timer " + timer + ": the maximum delay is less than the minimum");
         }
         timers.add(timer);
     }

@@ -160,8 +160,8 @@ public final class BreadthFirst<S> {
             Finding.Step<S> step = successors(List.of(state)).stream()
                     .filter(each -> each.hash() == hash)
                     .findFirst()
-                    .orElseThrow(() ->
-                            new IllegalStateException("a path that cannot be repeated: a kernel is not deterministic"))
+                    .orElseThrow(() -> new IllegalStateException(
+                            "cannot reconstruct the path to the violation: a kernel is not deterministic"))
                     .step();
             steps.add(step);
             state = step.outcome().state();

@@ -24,7 +24,8 @@ public record Limits(int depth, long states, long bytes, long nanos, int threads
     /** Rejects limits below 1, and more than 256 threads. */
     public Limits {
         if (depth < 1 || states < 1 || bytes < 1 || nanos < 1 || threads < 1 || threads > 256) {
-            throw new IllegalArgumentException("every limit of a search is at least 1, and threads are at most 256");
+            throw new IllegalArgumentException(
+                    "every search limit must be at least 1, and the number of threads at most 256");
         }
     }
 

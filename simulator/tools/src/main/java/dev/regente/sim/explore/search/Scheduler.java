@@ -18,7 +18,7 @@ interface Scheduler {
             case PCT -> new Priorities(random, length);
             case POS -> new Sampling(random);
             case SWARM -> new Swarm(random);
-            default -> throw new IllegalArgumentException(strategy.word() + " is no random walk");
+            default -> throw new IllegalArgumentException(strategy.word() + " is not a random-walk strategy");
         };
     }
 

@@ -29,7 +29,8 @@ public enum Strategy {
             case "swarm" -> SWARM;
             case "portfolio", "uniform" -> PORTFOLIO;
             default ->
-                throw new IllegalArgumentException("a strategy is bfs, pct, pos, swarm or portfolio, not " + word);
+                throw new IllegalArgumentException(
+                        "the strategy must be bfs, pct, pos, swarm or portfolio, not " + word);
         };
     }
 }

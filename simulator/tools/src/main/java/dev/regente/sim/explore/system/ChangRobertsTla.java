@@ -26,7 +26,8 @@ public class ChangRobertsTla implements Explorable {
     public Model<?> open(Bounds bounds) {
         for (Bound bound : bounds.numbers().keySet()) {
             if (bound != Bound.NODES) {
-                throw new IllegalArgumentException(name() + " knows no " + bound.word() + ": it has no faults");
+                throw new IllegalArgumentException(
+                        name() + " does not support the bound " + bound.word() + ": it has no faults");
             }
         }
         return ring(bounds.get(Bound.NODES));

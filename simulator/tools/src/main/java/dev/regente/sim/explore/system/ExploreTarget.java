@@ -66,7 +66,7 @@ public record ExploreTarget(
             source = ScenarioSource.find(name);
         } catch (ScenarioException e) {
             List<String> names = Explorable.all().stream().map(Explorable::name).toList();
-            throw new ScenarioException(e.getMessage() + "; to be explored there is also " + names);
+            throw new ScenarioException(e.getMessage() + "; explore also accepts these systems: " + names);
         }
         boolean file = Files.isRegularFile(Path.of(name));
         return open(source, file ? source.text().lines().toList() : List.of(), bounds, wanted, asExplored);

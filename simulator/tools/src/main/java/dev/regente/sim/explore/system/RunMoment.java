@@ -107,8 +107,8 @@ final class RunMoment implements Checker {
                             nodes.indexOf(each.node()),
                             simulation.waitingContent(each.id())));
                 case "ask" ->
-                    throw new ScenarioException("an ask to " + each.node()
-                            + " is on its way at this moment; choose another one, a little later");
+                    throw new ScenarioException("an application request to " + each.node()
+                            + " is in flight at this moment; choose a slightly later time");
                 default -> {}
             }
         }

@@ -50,7 +50,7 @@ final class ScenarioCluster implements ExploredCluster {
         List<Program.Part<?>> parts = program.parts(first);
         if (parts.size() != 1) {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
-                    + " kernels on each node; explore takes systems of one");
+                    + " kernels on each node; explore supports only one kernel per node");
         }
         OwnKernel.in(scenario).ifPresent(OwnKernel::requireNoStaticState);
         this.part = parts.get(0).name();

@@ -40,14 +40,14 @@ public final class ScenarioModels {
     static KernelModel open(Scenario scenario, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.TERMS) < 1) {
             throw new ScenarioException(
-                    "terms is at least 1: the first election is held before the exploration begins");
+                    "terms must be at least 1: the first election is held before the exploration begins");
         }
         return model(adapted(scenario, bounds).arranged(), bounds, goals, null);
     }
 
     private static KernelModel model(Scenario scenario, Bounds bounds, Expect.Goals goals, ClusterSnapshot snapshot) {
         if (scenario.cluster().fromZero()) {
-            throw new IllegalArgumentException("a search counts its nodes from 1; add 1 to each id of the scenario");
+            throw new IllegalArgumentException("explore numbers nodes from 1; add 1 to each id of the scenario");
         }
         long jump = bounds.get(Bound.TICK_MILLIS) * 1_000_000L;
         long half =
@@ -78,7 +78,7 @@ public final class ScenarioModels {
     /** Returns the states reachable from one moment of a recorded run, within these bounds. */
     static KernelModel from(RunFile file, long atNanos, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.NODES) > 0 || !bounds.without().isEmpty()) {
-            throw new ScenarioException("the nodes and the rules are those of the recorded run");
+            throw new ScenarioException("--nodes and --without cannot be used with a recorded run, which fixes both");
         }
         ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1, goals);
         ClusterSnapshot moment = RunMoment.of(file, atNanos, cluster);
@@ -88,7 +88,7 @@ public final class ScenarioModels {
         }
         if (bounds.get(Bound.TERMS) < reached) {
             // no step would be within the bounds, and all properties would seem to hold
-            throw new ScenarioException("terms is at least " + reached + " here: the run has reached that term");
+            throw new ScenarioException("terms must be at least " + reached + " here: the run has reached that term");
         }
         return model(file.scenario(), bounds, goals, moment);
     }
