@@ -27,7 +27,7 @@ public final class BrowserEngine {
 
     /** A function that JavaScript calls. */
     @JSFunctor
-    public interface Answer extends JSObject {
+    public interface JsFunction extends JSObject {
         /** Handles a request, usually JSON, and returns a JSON response. */
         String to(String text);
     }
@@ -48,7 +48,8 @@ public final class BrowserEngine {
             params = {"open", "act", "describe", "fingerprint", "speed"},
             script = "globalThis.regenteEngine = {open: open, act: act, describe: describe, fingerprint: fingerprint,"
                     + " speed: speed};")
-    private static native void export(Answer open, Answer act, Answer describe, Answer fingerprint, Answer speed);
+    private static native void export(
+            JsFunction open, JsFunction act, JsFunction describe, JsFunction fingerprint, JsFunction speed);
 
     /** Returns the same file name as {@code PlainText.fileName}, computed by the browser's own functions. */
     @JSBody(
@@ -92,7 +93,7 @@ public final class BrowserEngine {
     }
 
     /** Returns a function that answers {@code {"problem": ...}} instead of throwing an exception. */
-    private static Answer catchingErrors(UnaryOperator<String> answer) {
+    private static JsFunction catchingErrors(UnaryOperator<String> answer) {
         return text -> {
             try {
                 return answer.apply(text);

@@ -9,6 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim artifact}: packages a sweep so that others can reproduce it, or compares a repeated sweep with such a
+ * package.
+ */
 @Command(
         name = "artifact",
         header = "Packages a sweep so that others can repeat it.",
@@ -41,7 +45,7 @@ final class ArtifactCommand extends SimSubcommand {
         }
         try {
             Artifact.write(merge, folder);
-            return published == null ? written(merge) : compared(folder);
+            return published == null ? reportWritten(merge) : compareWithPublished(folder);
         } finally {
             if (out == null) {
                 Artifact.delete(folder);
@@ -49,8 +53,8 @@ final class ArtifactCommand extends SimSubcommand {
         }
     }
 
-    private int written(Merge merge) {
-        if (merge.isOfUncommittedCode()) {
+    private int reportWritten(Merge merge) {
+        if (merge.ranOnUncommittedCode()) {
             warn(List.of(
                     "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
                             + " and run the sweep again"));
@@ -60,7 +64,7 @@ final class ArtifactCommand extends SimSubcommand {
         return HELD;
     }
 
-    private int compared(Path folder) throws IOException {
+    private int compareWithPublished(Path folder) throws IOException {
         Artifact.Comparison comparison = Artifact.compare(published, folder);
         comparison.lines().forEach(out()::println);
         return comparison.same() ? HELD : VIOLATED;

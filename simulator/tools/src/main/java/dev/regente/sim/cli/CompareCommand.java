@@ -20,6 +20,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim compare}: runs two scenarios with the same seeds and prints the differences between their metrics. */
 @Command(
         name = "compare",
         header = "Compares two scenarios under the same seeds.",
@@ -77,10 +78,10 @@ final class CompareCommand extends SimSubcommand {
         Scenario first = scenario(a, both, onlyA);
         Scenario second = scenario(b, both, onlyB);
         warn(first, second);
-        warnOfOrder(first, second);
-        if (Fairness.profits(first) && Fairness.waitsForTimeout(second)) {
+        warnIfOrderingAddsLatency(first, second);
+        if (Fairness.benefitsFromClosedConnections(first) && Fairness.waitsForTimeout(second)) {
             warn(List.of(Fairness.warning("A", "B")));
-        } else if (Fairness.profits(second) && Fairness.waitsForTimeout(first)) {
+        } else if (Fairness.benefitsFromClosedConnections(second) && Fairness.waitsForTimeout(first)) {
             warn(List.of(Fairness.warning("B", "A")));
         }
         PairedComparison comparison;
@@ -106,8 +107,10 @@ final class CompareCommand extends SimSubcommand {
         }
         warn(comparison.lines().stream()
                 .filter(line -> line.pairs() < to - from + 1)
-                .map(line -> having(line.metric(), comparison, PairedComparison.Pair::a) + " runs of A and "
-                        + having(line.metric(), comparison, PairedComparison.Pair::b) + " of B have " + line.metric()
+                .map(line -> countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::a)
+                        + " runs of A and "
+                        + countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::b) + " of B have "
+                        + line.metric()
                         + ", of " + (to - from + 1) + " each" + (line.pairs() == 0 ? "" : ": the means are biased"))
                 .toList());
         write(csv, comparison.summary()::csv, out);
@@ -116,7 +119,7 @@ final class CompareCommand extends SimSubcommand {
     }
 
     /** Returns how many runs of one scenario have this metric. */
-    private static long having(
+    private static long countRunsWithMetric(
             String metric, PairedComparison comparison, Function<PairedComparison.Pair, Map<String, Double>> side) {
         return comparison.pairs().stream()
                 .filter(pair -> side.apply(pair).get(metric) != null)

@@ -13,9 +13,9 @@ final class CounterexampleTraces {
     private CounterexampleTraces() {}
 
     /**
-     * Returns the model of a system that runs kernels.
+     * Returns the target's model, which must be one that runs kernels.
      *
-     * @throws IllegalArgumentException if the system has a packed model, which runs none
+     * @throws IllegalArgumentException if the system has a bit-packed model, which has no kernels
      */
     static KernelModel kernelModel(ExploreTarget target) {
         if (target.model() instanceof KernelModel model) {

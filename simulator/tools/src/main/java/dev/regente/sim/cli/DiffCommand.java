@@ -16,6 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim diff}: shows the first event at which two recorded runs diverge, and the events that only one of them has.
+ */
 @Command(
         name = "diff",
         header = "Shows where two recorded runs differ.",
@@ -47,7 +50,7 @@ final class DiffCommand extends SimSubcommand {
             throw new IllegalArgumentException(
                     "one run counts its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
         }
-        RunDiff diff = new RunDiff(log(one), log(other));
+        RunDiff diff = new RunDiff(replayEvents(one), replayEvents(other));
         Consumer<String> out = line -> out().println(labels.text(line));
         if (!diff.nodesInOnlyOneRun().isEmpty()) {
             out.accept(
@@ -60,26 +63,28 @@ final class DiffCommand extends SimSubcommand {
         }
         RunDiff.Divergence at = divergence.get();
         out.accept(at.same() + " events are the same in both; then the runs diverge on " + at.place() + ":");
-        out.accept("  A " + number(at.here()) + at.lineHere());
-        out.accept("  B " + number(at.there()) + at.lineThere());
-        only("A", diff.onlyInFirst(), out);
-        only("B", diff.onlyInSecond(), out);
+        out.accept("  A " + formatEventNumber(at.here()) + at.lineHere());
+        out.accept("  B " + formatEventNumber(at.there()) + at.lineThere());
+        printUniqueEvents("A", diff.onlyInFirst(), out);
+        printUniqueEvents("B", diff.onlyInSecond(), out);
         return VIOLATED;
     }
 
-    private static String number(int event) {
+    private static String formatEventNumber(int event) {
         return event < 0 ? "       " : String.format(Locale.ROOT, "%6d ", event);
     }
 
-    private void only(String name, List<RunDiff.Single> singles, Consumer<String> out) {
+    private void printUniqueEvents(String name, List<RunDiff.Single> singles, Consumer<String> out) {
         out.accept("only in " + name + ": " + singles.size() + " events");
-        singles.stream().limit(show).forEach(each -> out.accept("    " + number(each.event()) + each.line()));
+        singles.stream()
+                .limit(show)
+                .forEach(each -> out.accept("    " + formatEventNumber(each.event()) + each.line()));
         if (singles.size() > show && show > 0) {
             out.accept("           ... (--show N for more)");
         }
     }
 
-    private static EventsByNode log(RunFile recorded) {
+    private static EventsByNode replayEvents(RunFile recorded) {
         EventsByNode log = new EventsByNode();
         Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(log));
         return log;

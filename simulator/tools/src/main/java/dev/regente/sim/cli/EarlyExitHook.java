@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shutdown hook that prints a message if the JVM ends while a command is running. Without it, a kernel that calls
- * {@code System.exit(0)} would seem to hold: nothing is printed, and the status is 0. If a user stops an endless run,
- * the message has the line at which the kernel was.
+ * A shutdown hook that prints a message if the JVM exits while a command is running. Without it, a kernel that calls
+ * {@code System.exit(0)} would look like a passing run: no output, and exit status 0. If the user interrupts an endless
+ * run, the message names the source line that the kernel was executing.
  */
 final class EarlyExitHook {
     private final PrintWriter err;
@@ -37,7 +37,7 @@ final class EarlyExitHook {
         List<StackTraceElement[]> traces =
                 List.copyOf(Thread.getAllStackTraces().values());
         Optional<String> exit =
-                traces.stream().flatMap(trace -> exitIn(trace).stream()).findFirst();
+                traces.stream().flatMap(trace -> findExitCaller(trace).stream()).findFirst();
         if (exit.isPresent()) {
             err.println("System.exit was called at " + exit.get()
                     + ", and there is no result; a kernel must not end the program");
@@ -56,7 +56,7 @@ final class EarlyExitHook {
     }
 
     /** Returns the line that called {@code System.exit}; empty if a signal ended the JVM. */
-    private static Optional<String> exitIn(StackTraceElement... trace) {
+    private static Optional<String> findExitCaller(StackTraceElement... trace) {
         for (int i = 0; i < trace.length; i++) {
             if (trace[i].getClassName().equals("java.lang.Runtime")
                     && trace[i].getMethodName().equals("exit")) {

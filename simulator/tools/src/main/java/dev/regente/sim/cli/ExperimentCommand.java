@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim experiment}: runs an {@link Experiment} and writes its report, or lists the available experiments. */
 @Command(
         name = "experiment",
         header = "Runs a built-in experiment, or lists them.",

@@ -32,12 +32,16 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim explore}: model-checks a scenario by trying every order of events within bounds, and saves the
+ * counterexamples.
+ */
 @Command(
         name = "explore",
         header = "Tries every order of events, within bounds.",
         description =
                 "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all checks pass, 1 if a violation is found, 2 if the input is invalid or --require-complete is not met.",
-        modelTransformer = ExploreCommand.MoreOptions.class)
+        modelTransformer = ExploreCommand.BoundOptions.class)
 final class ExploreCommand extends SimSubcommand {
     private static final long SHRINK_NANOS = 10_000_000_000L;
     private static final long DEFAULT_ACTIONS = 20_000_000;
@@ -119,8 +123,8 @@ final class ExploreCommand extends SimSubcommand {
             defaultValue = "regente-failures")
     private Path failures;
 
-    /** Adds an option for each bound, and accepts some options that have no effect. */
-    static final class MoreOptions implements CommandLine.IModelTransformer {
+    /** Adds an option for each {@link Bound}, and obsolete options that are accepted but ignored. */
+    static final class BoundOptions implements CommandLine.IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
             for (Bound bound : Bound.values()) {
@@ -200,12 +204,12 @@ final class ExploreCommand extends SimSubcommand {
         }
         found.forEach(each -> save(target, each, out));
         if (html != null || trace != null) {
-            show(target, found, out);
+            writeShortestCounterexample(target, found, out);
         }
         if (json != null) {
             writeJson(json, report(target, result, order, found));
         }
-        return !found.isEmpty() ? VIOLATED : requireComplete && !result.complete() ? WRONG : HELD;
+        return !found.isEmpty() ? VIOLATED : requireComplete && !result.complete() ? INVALID_INPUT : HELD;
     }
 
     private <S> SearchResult<S> search(Model<S> model, Strategy order, Limits limits) {
@@ -272,12 +276,13 @@ final class ExploreCommand extends SimSubcommand {
     private static String fileName(ExploreTarget target, ExploreFile file) {
         String property = file.property().replaceAll("[^A-Za-z0-9-]+", "-");
         String name = target.name().replaceAll("[^A-Za-z0-9-]+", "-");
-        // the end of a long path is more useful; the property keeps counterexamples from overwriting each other
+        // Keep the end of a long path. The property name keeps counterexamples from overwriting each other.
         String end = name.substring(Math.max(0, name.length() - Math.max(20, 100 - property.length())));
         return end.replaceFirst("^-+", "") + "-" + property + ".explore";
     }
 
-    private void show(ExploreTarget target, List<ExploreFile> found, PrintWriter out) throws IOException {
+    private void writeShortestCounterexample(ExploreTarget target, List<ExploreFile> found, PrintWriter out)
+            throws IOException {
         Optional<ExploreFile> shortest =
                 found.stream().min(Comparator.comparingInt(file -> file.steps().size()));
         if (shortest.isEmpty()) {

@@ -17,6 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim export}: converts part of a trace to ShiViz, Mermaid or PlantUML. */
 @Command(name = "export", description = "Converts a part of a trace to the notation of another tool.")
 final class ExportCommand extends SimSubcommand {
     @Parameters(

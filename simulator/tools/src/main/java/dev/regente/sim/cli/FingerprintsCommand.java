@@ -15,13 +15,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim fingerprints}: prints a hash of each scenario's run, to detect changes in behaviour between versions. */
 @Command(
         name = "fingerprints",
         header = "Prints the fingerprints of scenarios.",
         description =
                 "Prints the fingerprints of scenarios, for comparison after a change of the program or the Java version.")
 final class FingerprintsCommand extends SimSubcommand {
-    /** The maximum length of a run. */
+    /** The maximum virtual time for which each scenario runs. */
     private static final long MAX_NANOS = 10_000_000_000L;
 
     @Parameters(paramLabel = "FILE|NAME", description = "Scenarios (default: all bundled ones).")

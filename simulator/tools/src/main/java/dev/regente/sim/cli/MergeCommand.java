@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim merge}: merges the shard files of a sweep into one JSON Lines file and one CSV file. */
 @Command(
         name = "merge",
         header = "Merges the shards of a sweep.",
@@ -54,7 +55,7 @@ final class MergeCommand extends SimSubcommand {
         List<Path> shards = new ArrayList<>();
         for (Path input : inputs) {
             if (Files.isDirectory(input)) {
-                shards.addAll(in(input));
+                shards.addAll(findShardsIn(input));
             } else if (input.toString().matches(".*\\.(jsonl|csv)")) {
                 throw new IllegalArgumentException(
                         input + " is a merged result, not a shard: give the folder of the sweep, or its .shard files");
@@ -67,12 +68,12 @@ final class MergeCommand extends SimSubcommand {
         return shards;
     }
 
-    private static List<Path> in(Path directory) throws IOException {
+    private static List<Path> findShardsIn(Path directory) throws IOException {
         Map<String, List<Path>> sweeps = new TreeMap<>();
         try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.getFileName().toString().matches(SHARD))
                     .sorted()
-                    .forEach(file -> sweeps.computeIfAbsent(split(file), key -> new ArrayList<>())
+                    .forEach(file -> sweeps.computeIfAbsent(shardPattern(file), key -> new ArrayList<>())
                             .add(file));
         }
         if (sweeps.isEmpty()) {
@@ -86,8 +87,10 @@ final class MergeCommand extends SimSubcommand {
         return sweeps.values().iterator().next();
     }
 
-    /** Returns the file name with {@code *} as the shard's number: the same for all shards of one split. */
-    private static String split(Path shard) {
+    /**
+     * Returns the file name with the shard number replaced by {@code *}. All shards of one sweep have the same pattern.
+     */
+    private static String shardPattern(Path shard) {
         return shard.getFileName().toString().replaceFirst("\\.\\d+-of-", ".*-of-");
     }
 

@@ -10,13 +10,14 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
+/** {@code sim playground}: writes the browser version of the simulator, as one offline page or as a static site. */
 @Command(
         name = "playground",
         header = "Writes the simulator as one web page that works offline.",
         description =
                 "Writes a page with the whole simulator in it: a browser opens it from the disk, without a network.")
 final class PlaygroundCommand extends SimSubcommand {
-    private static final Path USUAL = Path.of("playground.html");
+    private static final Path DEFAULT_FILE = Path.of("playground.html");
 
     @Option(names = "--out", paramLabel = "FILE", description = "Where the page goes (playground.html).")
     private Path out;
@@ -43,7 +44,7 @@ final class PlaygroundCommand extends SimSubcommand {
             out().println("publish " + site.toAbsolutePath());
         }
         if (site == null || out != null) {
-            Path page = out == null ? USUAL : out;
+            Path page = out == null ? DEFAULT_FILE : out;
             ViewFiles.checkWritable("--out", page);
             Files.writeString(page, PlaygroundPage.offline(""));
             out().println("open " + page.toAbsolutePath().toUri());

@@ -9,13 +9,13 @@ final class ProgressBar {
 
     private ProgressBar() {}
 
-    /** One line: bar, share, runs, speed, time left. */
-    static String line(SweepRunner.Progress state, double seconds) {
+    /** Returns one line with the bar, the percentage, the number of runs, the speed and the time left. */
+    static String format(SweepRunner.Progress state, double seconds) {
         int filled = state.total() == 0 ? WIDTH : (int) ((long) WIDTH * state.done() / state.total());
         double perSecond = (state.done() - state.before()) / Math.max(seconds, 1e-9);
         String left = perSecond == 0
                 ? "time left unknown"
-                : "about " + duration(Math.round((state.total() - state.done()) / perSecond)) + " left";
+                : "about " + formatDuration(Math.round((state.total() - state.done()) / perSecond)) + " left";
         return String.format(
                 Locale.ROOT,
                 "[%s%s] %3d%%  %d of %d runs, %.0f/s, %s, %d failed",
@@ -29,7 +29,7 @@ final class ProgressBar {
                 state.failed());
     }
 
-    private static String duration(long seconds) {
+    private static String formatDuration(long seconds) {
         if (seconds < 120) {
             return seconds + " s";
         }

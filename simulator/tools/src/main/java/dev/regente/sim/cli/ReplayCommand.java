@@ -8,7 +8,7 @@ import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.Branch;
 import dev.regente.sim.replay.Replay;
-import dev.regente.sim.replay.StopAt;
+import dev.regente.sim.replay.StopCondition;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.Stepper;
@@ -28,6 +28,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim replay}: repeats a recorded run or a counterexample, in full, step by step, or with one choice changed.
+ */
 @Command(
         name = "replay",
         header = "Repeats a recorded run.",
@@ -76,9 +79,9 @@ final class ReplayCommand extends SimSubcommand {
     int run() throws IOException {
         PrintWriter out = out();
         checkExists(file);
-        boolean isWhole = !step && until == null && branches.isEmpty();
+        boolean isFullReplay = !step && until == null && branches.isEmpty();
         if (ExploreFile.isCounterexample(file)) {
-            if (!isWhole) {
+            if (!isFullReplay) {
                 throw new IllegalArgumentException(
                         file + " is a counterexample of sim explore, which can only be replayed in full:"
                                 + " --step, --until and --branch need a recorded run");
@@ -86,16 +89,16 @@ final class ReplayCommand extends SimSubcommand {
             return replayCounterexample(out);
         }
         RunFile recorded = RunFiles.load(file);
-        if (!isWhole) {
-            view.refuseFiles("leave out --step, --until and --branch, or replay the file that --branch writes");
+        if (!isFullReplay) {
+            view.rejectFileOptions("leave out --step, --until and --branch, or replay the file that --branch writes");
             if (!recorded.moves().isEmpty()) {
                 throw new IllegalArgumentException("this run has manual steps; --step, --until and --branch work only"
                         + " on automatic runs: branch this one in sim serve");
             }
-            return branches.isEmpty() ? steps(recorded, out) : branch(recorded, out);
+            return branches.isEmpty() ? replayStepwise(recorded, out) : branch(recorded, out);
         }
         AtomicReference<Replay.Result> replayed = new AtomicReference<>();
-        view.watch(recorded.scenario(), out, watchers -> {
+        view.runAndRecord(recorded.scenario(), out, watchers -> {
             replayed.set(Replay.of(new ScenarioRun(recorded.scenario()), recorded, watchers));
             return replayed.get().outcome();
         });
@@ -111,12 +114,12 @@ final class ReplayCommand extends SimSubcommand {
         return result.outcome().held() ? HELD : VIOLATED;
     }
 
-    private int steps(RunFile recorded, PrintWriter out) throws IOException {
+    private int replayStepwise(RunFile recorded, PrintWriter out) throws IOException {
         Choices choices = Choices.replay(recorded.choices());
         Stepper run = new Stepper(recorded.scenario(), choices);
         Trace.Tail tail = new Trace.Tail(LINES_BEFORE);
         if (until != null) {
-            Predicate<Stepper> place = StopAt.parse(until);
+            Predicate<Stepper> place = StopCondition.parse(until);
             boolean reached = false;
             while (!reached && run.step()) {
                 reached = place.test(run);

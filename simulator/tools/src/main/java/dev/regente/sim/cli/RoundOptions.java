@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Option;
 
-/** The options that tell or draw a run round by round. */
+/** The options that describe an election round by round, as text ({@code --steps}) or as a figure ({@code --svg}). */
 final class RoundOptions {
     @Option(names = "--steps", description = "Describe the election round by round, in sentences.")
     private boolean steps;
@@ -36,7 +36,7 @@ final class RoundOptions {
             description = "The language of rounds, figure and answer (default: the system language).")
     private String language;
 
-    /** Whether the rounds are to be told or drawn. */
+    /** Returns whether {@code --steps} or {@code --svg} was given. */
     boolean isGiven() {
         return steps || svg != null;
     }
@@ -53,7 +53,10 @@ final class RoundOptions {
         if ((range != null && !isGiven()) || (!nodes.isEmpty() && svg == null)) {
             throw new IllegalArgumentException("--rounds requires --steps or --svg, and --nodes requires --svg");
         }
-        if (range != null && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?") || first() < 1 || last() < first())) {
+        if (range != null
+                && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?")
+                        || firstRound() < 1
+                        || lastRound() < firstRound())) {
             throw new IllegalArgumentException(
                     "--rounds must be a range like 1..6, or one round, not \"" + range + "\"");
         }
@@ -71,39 +74,39 @@ final class RoundOptions {
         }
     }
 
-    private int first() {
+    private int firstRound() {
         return range == null ? 1 : Integer.parseInt(range.replaceAll("\\..*", ""));
     }
 
-    private int last() {
+    private int lastRound() {
         return range == null ? Integer.MAX_VALUE : Integer.parseInt(range.replaceAll(".*\\.", ""));
     }
 
-    /** Prints the rounds if they were asked for, and returns whether it did. */
-    boolean tell(Rounds rounds, PrintWriter out) {
+    /** Prints the rounds if {@code --steps} was given, and returns whether it was. */
+    boolean printRounds(Rounds rounds, PrintWriter out) {
         if (steps) {
-            for (Round round : rounds.part(first(), last())) {
+            for (Round round : rounds.part(firstRound(), lastRound())) {
                 out.println(captions().heading(round));
                 captions().sentences(round).forEach(sentence -> out.println("  " + sentence));
             }
-            if (rounds.cutShort() && last() > rounds.all().size()) {
+            if (rounds.cutShort() && lastRound() > rounds.all().size()) {
                 out.println("the run goes on after round " + rounds.all().size() + "; --trace shows all of it");
             }
         }
         return steps;
     }
 
-    /** Writes the figure if it was asked for, with advice if it is too long for a slide. */
-    void draw(Rounds rounds, PrintWriter err) throws IOException {
+    /** Writes the figure if {@code --svg} was given, and prints a hint if it has too many rounds for a slide. */
+    void writeFigure(Rounds rounds, PrintWriter err) throws IOException {
         if (svg == null) {
             return;
         }
-        Files.writeString(svg, new Figure(rounds, captions(), nodes).of(first(), last()));
-        int count = rounds.part(first(), last()).size();
+        Files.writeString(svg, new Figure(rounds, captions(), nodes).of(firstRound(), lastRound()));
+        int count = rounds.part(firstRound(), lastRound()).size();
         if (count > Figure.SLIDE_PANELS) {
             String cut = count > Figure.MAX_PANELS ? "only the first " + Figure.MAX_PANELS + " of " : "";
-            err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds " + first()
-                    + ".." + (first() + Figure.SLIDE_PANELS - 1) + " (--steps lists the rounds)");
+            err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds "
+                    + firstRound() + ".." + (firstRound() + Figure.SLIDE_PANELS - 1) + " (--steps lists the rounds)");
         }
     }
 }

@@ -19,17 +19,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Prints the result of a run, for people. */
+/** Prints the result of a run in human-readable form: a header, the metrics and the verdict. */
 final class RunPrinter {
     private RunPrinter() {}
 
     static void print(ScenarioRun.Outcome outcome, PrintWriter out) {
-        head(outcome, out);
-        figures(outcome, out);
-        verdict(outcome, Optional.empty(), out);
+        printHeader(outcome, out);
+        printMetrics(outcome, out);
+        printVerdict(outcome, Optional.empty(), out);
     }
 
-    static void head(ScenarioRun.Outcome outcome, PrintWriter out) {
+    static void printHeader(ScenarioRun.Outcome outcome, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
                 "%s: seed %d, %.3f s of virtual time, %d events, fingerprint %s%n",
@@ -40,21 +40,23 @@ final class RunPrinter {
                 outcome.fingerprint());
     }
 
-    static void figures(ScenarioRun.Outcome outcome, PrintWriter out) {
+    static void printMetrics(ScenarioRun.Outcome outcome, PrintWriter out) {
         outcome.traffic().byType().forEach((type, count) -> out.printf("  %-18s %s%n", type, count));
-        NodeLabels.of(outcome.scenario()).report(outcome.report()).forEach((key, value) -> figure(key, value, out));
+        NodeLabels.of(outcome.scenario())
+                .report(outcome.report())
+                .forEach((key, value) -> printMetric(key, value, out));
     }
 
     /**
-     * Prints what was broken and what held.
+     * Prints the violations, the result of each expectation, and the overall verdict.
      *
-     * @param problem what is wrong with the election's result although no claim is broken, such as that nobody leads
+     * @param problem a problem with the election's result that violates no property, such as having no leader
      */
-    static void verdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
+    static void printVerdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
         NodeLabels labels = NodeLabels.of(outcome.scenario());
         Consumer<String> print = line -> out.println(labels.text(line));
         outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), labels, out));
-        withoutEffect(outcome.scenario()).forEach(print);
+        describeIneffectiveParts(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
                 .filter(missed -> missed.fault().atNanos() <= outcome.virtualNanos()) // later ones are named above
                 .forEach(missed ->
@@ -67,27 +69,27 @@ final class RunPrinter {
         }
     }
 
-    /** Prints nothing for a figure that was not measured, and a line for each entry of a list. */
-    private static void figure(String name, Object value, PrintWriter out) {
+    /** Prints a metric, with one line per entry if it is a list. Prints nothing if it was not measured. */
+    private static void printMetric(String name, Object value, PrintWriter out) {
         if (value instanceof Collection<?> entries && !entries.isEmpty()) {
             String label = name;
             for (Object entry : entries) {
-                out.printf("  %-18s %s%n", label, words(entry));
+                out.printf("  %-18s %s%n", label, formatValue(entry));
                 label = "";
             }
         } else if (value != null) {
-            out.printf("  %-18s %s%n", name, words(value));
+            out.printf("  %-18s %s%n", name, formatValue(value));
         }
     }
 
-    private static String words(Object value) {
+    private static String formatValue(Object value) {
         Stream<String> parts;
         if (value instanceof Map<?, ?> map) {
             parts = map.entrySet().stream()
                     .filter(entry -> entry.getValue() != null)
-                    .map(entry -> entry.getKey() + " " + words(entry.getValue()));
+                    .map(entry -> entry.getKey() + " " + formatValue(entry.getValue()));
         } else if (value instanceof Collection<?> entries) {
-            parts = entries.stream().map(RunPrinter::words);
+            parts = entries.stream().map(RunPrinter::formatValue);
         } else {
             return String.valueOf(value);
         }
@@ -112,9 +114,9 @@ final class RunPrinter {
 
     /**
      * Lists the parts of a scenario that have no effect: faults and expectations after the end of the run, and
-     * properties of writes without a workload that writes. A run may hold only because of them.
+     * properties of writes without a workload that writes. A run might pass only because these were never checked.
      */
-    private static List<String> withoutEffect(Scenario scenario) {
+    private static List<String> describeIneffectiveParts(Scenario scenario) {
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());
         List<String> late = new ArrayList<>();
         long end = scenario.untilNanos();

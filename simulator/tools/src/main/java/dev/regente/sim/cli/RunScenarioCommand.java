@@ -27,6 +27,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim run}: runs one scenario, prints its timeline and verdict, and saves the run if it fails. */
 @Command(
         name = "run",
         header = "Runs a scenario.",
@@ -57,7 +58,7 @@ final class RunScenarioCommand extends SimSubcommand {
     private Path record;
 
     /** Runs a scenario as {@code sim run NAME} does. */
-    static int withoutOptions(String name, PrintWriter out, PrintWriter err) {
+    static int runWithDefaults(String name, PrintWriter out, PrintWriter err) {
         RunScenarioCommand command = new RunScenarioCommand();
         command.scenarioName = name;
         return command.call(out, err);
@@ -73,13 +74,13 @@ final class RunScenarioCommand extends SimSubcommand {
         ScenarioRun run = new ScenarioRun(scenario);
         byRound.check(scenario, "-".equals(json));
         warn(scenario);
-        warnOfOrder(scenario);
+        warnIfOrderingAddsLatency(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         Timeline timeline = new Timeline(scenario);
         RoundRecorder rounds = byRound.isGiven() ? new RoundRecorder(scenario) : null;
         AnswerRecorder answers =
                 byRound.isGiven() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
-        ScenarioRun.Outcome outcome = view.watch(scenario, out, watchers -> {
+        ScenarioRun.Outcome outcome = view.runAndRecord(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
             Stream.of(timeline, rounds, answers).filter(Objects::nonNull).forEach(all::add);
             return run.run(choices, all);
@@ -93,18 +94,18 @@ final class RunScenarioCommand extends SimSubcommand {
             writeJson(json, report);
         }
         if (!"-".equals(json)) {
-            RunPrinter.head(outcome, out);
-            if (rounds == null || !byRound.tell(rounds.rounds(), out)) {
+            RunPrinter.printHeader(outcome, out);
+            if (rounds == null || !byRound.printRounds(rounds.rounds(), out)) {
                 timeline.print(out);
             }
-            RunPrinter.figures(outcome, out);
+            RunPrinter.printMetrics(outcome, out);
             if (answer != null) {
                 byRound.captions().answer(answer).forEach(out::println);
             }
-            RunPrinter.verdict(outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::problem), out);
+            RunPrinter.printVerdict(outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::problem), out);
         }
         if (rounds != null) {
-            byRound.draw(rounds.rounds(), err());
+            byRound.writeFigure(rounds.rounds(), err());
         }
         if (record != null) {
             RunFiles.save(RunFile.of(run, outcome), record);

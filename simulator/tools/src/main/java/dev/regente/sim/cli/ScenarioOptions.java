@@ -39,15 +39,18 @@ final class ScenarioOptions {
         Scenario scenario = source.scenario(given);
         source.files().notes().forEach(err::println);
         source.ignored(scenario, given).forEach(each -> err.println("warning: " + each));
-        noteUnused(
+        warnOfUnusedKeys(
                 scenario,
                 err,
                 Stream.concat(Stream.of(unused), Stream.of("sweep")).toList());
         return seed == null ? scenario : scenario.withSeed(seed);
     }
 
-    /** Names those of these keys that the scenario sets, so that no verdict seems to cover them. */
-    static void noteUnused(Scenario scenario, PrintWriter err, List<String> keys) {
+    /**
+     * Prints which of these keys the scenario sets although the command ignores them, so that nobody assumes that the
+     * verdict covers them.
+     */
+    static void warnOfUnusedKeys(Scenario scenario, PrintWriter err, List<String> keys) {
         List<String> given = ScenarioFormat.given(scenario, keys);
         if (!given.isEmpty()) {
             err.println("not used by this command: " + String.join(", ", given));

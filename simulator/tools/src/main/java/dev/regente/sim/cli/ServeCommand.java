@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim serve}: starts a local web server on which the user steers a run in the browser. */
 @Command(
         name = "serve",
         header = "Lets you steer a run in the browser.",

@@ -16,6 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim shrink}: reduces a failing run to a small one that violates the same property, and explains the violation.
+ */
 @Command(
         name = "shrink",
         header = "Reduces a failing run to a small one.",
@@ -43,9 +46,9 @@ final class ShrinkCommand extends SimSubcommand {
 
     @Override
     int run() throws IOException {
-        long most = Units.nanos(time);
+        long timeLimitNanos = Units.nanos(time);
         RunFile recorded = load(file);
-        Path target = out == null ? shrunk(file) : out;
+        Path target = out == null ? defaultOutput(file) : out;
         PrintWriter err = err();
         String broken = chooseProperty(recorded, property);
         long begun = System.nanoTime();
@@ -61,7 +64,7 @@ final class ShrinkCommand extends SimSubcommand {
         try (ProgressLine line = new ProgressLine(err)) {
             result = new Shrinker(recorded)
                     .property(broken)
-                    .continueWhile(() -> System.nanoTime() - begun < most)
+                    .continueWhile(() -> System.nanoTime() - begun < timeLimitNanos)
                     .watch(progress -> {
                         progress.best().ifPresent(best -> {
                             save(best, target);
@@ -90,7 +93,7 @@ final class ShrinkCommand extends SimSubcommand {
                                 + " runs; to continue, use a longer --time on " + target);
         to.println("What led to it:");
         CausalHistory.of(result.shrunk(), result.property()).forEach(to::println);
-        Timeline.whyNobodyLeads(result.shrunk()).ifPresent(to::println);
+        Timeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
         to.println("replay it: " + launcherCommand(recorded.scenario(), "replay", target));
         return HELD;
     }
@@ -104,7 +107,7 @@ final class ShrinkCommand extends SimSubcommand {
     }
 
     /** Returns the default output file, next to the input; a shrunk run is replaced when it is shrunk again. */
-    static Path shrunk(Path file) {
+    static Path defaultOutput(Path file) {
         String name = file.getFileName().toString().replaceAll("\\.run$", "");
         return file.resolveSibling(name.endsWith("-shrunk") ? name + ".run" : name + "-shrunk.run");
     }

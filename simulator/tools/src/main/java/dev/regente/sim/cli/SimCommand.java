@@ -46,7 +46,7 @@ public class SimCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         spec.commandLine().usage(spec.commandLine().getErr());
-        return SimSubcommand.WRONG;
+        return SimSubcommand.INVALID_INPUT;
     }
 
     /** Runs one command and ends the JVM with its exit status. */
@@ -55,11 +55,11 @@ public class SimCommand implements Callable<Integer> {
     }
 
     /**
-     * Does what {@code sim run NAME} does, and returns its exit status. It loads no parser of command lines, which would
-     * take a third of the time of a short run.
+     * Runs a scenario as {@code sim run NAME} does, and returns the exit status. This bypasses the command-line parser,
+     * whose loading would take a third of the time of a short run.
      */
     public static int runScenario(String name, PrintWriter out, PrintWriter err) {
-        return RunScenarioCommand.withoutOptions(name, out, err);
+        return RunScenarioCommand.runWithDefaults(name, out, err);
     }
 
     /** Returns the command line of {@code sim}. */

@@ -43,10 +43,10 @@ abstract class SimSubcommand implements Callable<Integer> {
     /** The exit status if a property was violated. */
     static final int VIOLATED = 1;
     /** The exit status if the command line, the scenario or a file is wrong. */
-    static final int WRONG = 2;
+    static final int INVALID_INPUT = 2;
     /**
-     * The exit status if the program itself failed, or its memory ran out. It says nothing about the scenario, and a
-     * batch system must not take it for a result. The number is that of {@code EX_SOFTWARE}.
+     * The exit status after an internal error or an {@code OutOfMemoryError}. It says nothing about the scenario, so a
+     * batch system must not treat it as a result. The value is {@code EX_SOFTWARE} from sysexits.h.
      */
     static final int FAILED = 70;
 
@@ -67,8 +67,8 @@ abstract class SimSubcommand implements Callable<Integer> {
     abstract int run() throws IOException;
 
     /**
-     * Runs the command. An error of the user prints one line and returns {@link #WRONG}, one of the program {@link
-     * #FAILED}.
+     * Runs the command. Prints one line and returns {@link #INVALID_INPUT} after a user error, or {@link #FAILED} after
+     * an internal error.
      */
     @Override
     public final Integer call() {
@@ -102,10 +102,10 @@ abstract class SimSubcommand implements Callable<Integer> {
             out().flush();
             err().flush();
         }
-        return WRONG;
+        return INVALID_INPUT;
     }
 
-    /** Runs a command that no command line has created, with these streams. */
+    /** Runs a command that was created directly instead of by picocli, with these output streams. */
     final int call(PrintWriter output, PrintWriter errors) {
         out = output;
         err = errors;
@@ -133,14 +133,17 @@ abstract class SimSubcommand implements Callable<Integer> {
         return thrown.toString().replaceAll("\\s+", " ") + (trace.length == 0 ? "" : " at " + trace[0]);
     }
 
-    /** Prints why runs of a user's own kernels may not be repeatable. Does not change the exit status. */
+    /** Prints each warning to standard error. Warnings do not change the exit status. */
     final void warn(List<String> warnings) {
         warnings.forEach(each -> err().println("warning: " + each));
         err().flush();
     }
 
-    /** Prints that latencies are longer than stated, if links keep the order and one slow message delays the next. */
-    final void warnOfOrder(Scenario... scenarios) {
+    /**
+     * Warns that latencies will be longer than configured if links preserve order, because a slow message then delays
+     * the next one.
+     */
+    final void warnIfOrderingAddsLatency(Scenario... scenarios) {
         boolean delays = Stream.of(scenarios)
                 .map(Scenario::network)
                 .anyMatch(network -> !network.reorder()
@@ -168,11 +171,12 @@ abstract class SimSubcommand implements Callable<Integer> {
     /** Returns a command to copy from the screen, with the user's class path if {@code ownKernel}. */
     static String launcherCommand(boolean ownKernel, String name, Path file) {
         String classes = ownKernel ? Objects.requireNonNullElse(System.getenv("REGENTE_CLASSPATH"), "") : "";
-        return LauncherCommand.of(absolute(classes), NamedPrograms.withOptions("sim", name, file.toString()));
+        return LauncherCommand.of(
+                toAbsoluteClassPath(classes), NamedPrograms.withOptions("sim", name, file.toString()));
     }
 
     /** Makes the paths of a class path absolute. */
-    static String absolute(String classes) {
+    static String toAbsoluteClassPath(String classes) {
         return Arrays.stream(classes.split(File.pathSeparator))
                 .map(each -> each.isEmpty() ? each : new File(each).getAbsolutePath())
                 .collect(Collectors.joining(File.pathSeparator));
@@ -204,7 +208,7 @@ abstract class SimSubcommand implements Callable<Integer> {
         }
     }
 
-    /** Describes an error and its file; the messages of Java have only one of the two. */
+    /** Describes an I/O error together with its file. The JDK's own messages contain only one of the two. */
     private static String describe(IOException e) {
         if (e instanceof NoSuchFileException missing) {
             return "there is no file or directory " + missing.getFile();

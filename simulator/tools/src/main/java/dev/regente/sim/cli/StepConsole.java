@@ -41,16 +41,16 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
 
     private void handle(String command) {
         switch (command.isEmpty() ? ' ' : command.charAt(0)) {
-            case ' ' -> forward(() -> true, "");
-            case 'n' -> forward(run::elects, "no more elections");
-            case 'v' -> forward(() -> !run.broken().isEmpty(), "no more violations");
-            case 's' -> state(command.substring(1).strip());
-            case 'c' -> choices();
+            case ' ' -> stepUntil(() -> true, "");
+            case 'n' -> stepUntil(run::elects, "no more elections");
+            case 'v' -> stepUntil(() -> !run.broken().isEmpty(), "no more violations");
+            case 's' -> printState(command.substring(1).strip());
+            case 'c' -> printChoices();
             default -> out.println("\"" + command + "\" is not a command: " + HELP);
         }
     }
 
-    private void forward(BooleanSupplier wanted, String none) {
+    private void stepUntil(BooleanSupplier wanted, String none) {
         if (run.isOver()) {
             out.println("the run is over");
             return;
@@ -89,12 +89,12 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         RunPrinter.print(run.expectations(), line -> out.println(run.labels().text(line)));
     }
 
-    private void choices() {
+    private void printChoices() {
         List<String> made = run.isOver() ? List.of() : Branch.choices(run);
         out.println(made.isEmpty() ? "nothing was chosen at this event" : String.join(", ", made));
     }
 
-    private void state(String text) {
+    private void printState(String text) {
         String number = text.startsWith("n") ? text.substring(1) : text;
         NodeLabels labels = run.labels();
         NodeId node = run.simulation().nodes().stream()

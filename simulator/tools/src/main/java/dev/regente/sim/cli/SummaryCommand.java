@@ -21,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim summary}: prints the statistics of a sweep for each point of its grid, and optionally draws a chart. */
 @Command(
         name = "summary",
         header = "Prints the statistics of a sweep.",
@@ -75,7 +76,7 @@ final class SummaryCommand extends SimSubcommand {
 
     @Override
     int run() throws IOException {
-        Path file = onlySweep();
+        Path file = findSingleSweepFile();
         if (svg != null && ((axis == null) != distribution || metrics.size() != 1)) {
             throw new IllegalArgumentException("--svg needs one --metric, and either --x AXIS or --cdf");
         }
@@ -138,7 +139,7 @@ final class SummaryCommand extends SimSubcommand {
         return HELD;
     }
 
-    private Path onlySweep() throws IOException {
+    private Path findSingleSweepFile() throws IOException {
         TreeSet<Path> files = new TreeSet<>();
         for (Path input : inputs) {
             if (Files.isDirectory(input)) {

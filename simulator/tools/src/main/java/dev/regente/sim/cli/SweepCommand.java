@@ -21,6 +21,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim sweep}: runs a scenario over a grid of settings and a range of seeds, and resumes an interrupted sweep.
+ */
 @Command(
         name = "sweep",
         header = "Runs a scenario with many settings and seeds.",
@@ -66,27 +69,27 @@ final class SweepCommand extends SimSubcommand {
 
     @Override
     int run() throws IOException {
-        int atATime = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
-        if (atATime < 1 || atATime > 1_024) {
-            throw new IllegalArgumentException("--jobs must be from 1 to 1024, not " + atATime);
+        int parallelism = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+        if (parallelism < 1 || parallelism > 1_024) {
+            throw new IllegalArgumentException("--jobs must be from 1 to 1024, not " + parallelism);
         }
         ScenarioSource source = ScenarioSource.find(scenarioName);
         List<ScenarioSetting> forAll = settingsForAll(source);
         SweepPlan plan = new SweepPlan(source, forAll, grid(source, forAll));
         source.files().notes().forEach(err()::println);
         warn(plan.warnings());
-        warnOfOrder(plan.scenario(0));
-        ScenarioOptions.noteUnused(source.scenario(forAll), err(), List.of("seed"));
+        warnIfOrderingAddsLatency(plan.scenario(0));
+        ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
         String stem = PlainText.fileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");
-        SweepRunner runner = new SweepRunner(plan, part, file, out.resolve("failures"), keep, atATime);
+        SweepRunner runner = new SweepRunner(plan, part, file, out.resolve("failures"), keep, parallelism);
         long begun = System.nanoTime();
         SweepRunner.Progress end;
         try (ProgressLine line = new ProgressLine(err())) {
             end = runner.run(state -> {
                 if (!quiet) {
-                    line.show(() -> ProgressBar.line(state, (System.nanoTime() - begun) / 1e9));
+                    line.show(() -> ProgressBar.format(state, (System.nanoTime() - begun) / 1e9));
                 }
             });
         }
@@ -100,7 +103,10 @@ final class SweepCommand extends SimSubcommand {
         return finish(plan, part, file, end);
     }
 
-    /** Returns the settings of {@code --set}, and one that removes an invalid grid if {@code --vary} replaces it. */
+    /**
+     * Returns the settings given with {@code --set}. If the scenario's own grid is invalid and {@code --vary} replaces
+     * it, adds a setting that removes that grid.
+     */
     private List<ScenarioSetting> settingsForAll(ScenarioSource source) {
         List<ScenarioSetting> all = new ArrayList<>();
         settings.forEach(each -> all.add(ScenarioSetting.parse(each)));
@@ -136,7 +142,7 @@ final class SweepCommand extends SimSubcommand {
         return failed == 0 ? HELD : VIOLATED;
     }
 
-    /** Returns the grid of the command line, or null for that of the scenario. */
+    /** Returns the grid given on the command line, or null if the scenario's own grid applies. */
     private Sweep grid(ScenarioSource source, List<ScenarioSetting> forAll) {
         if (axes.isEmpty() && seeds == null) {
             return null;
@@ -145,7 +151,7 @@ final class SweepCommand extends SimSubcommand {
         List<Sweep.Axis> varied = axes.isEmpty() ? own.axes() : new ArrayList<>();
         for (String axis : axes) {
             ScenarioSetting setting = ScenarioSetting.parse(axis);
-            varied.add(new Sweep.Axis(setting.key(), values(setting.value())));
+            varied.add(new Sweep.Axis(setting.key(), splitValues(setting.value())));
         }
         long first = own.firstSeed();
         long last = own.lastSeed();
@@ -158,7 +164,7 @@ final class SweepCommand extends SimSubcommand {
     }
 
     /** Splits a text at commas outside brackets, braces and quotes. */
-    static List<String> values(String text) {
+    static List<String> splitValues(String text) {
         List<String> values = new ArrayList<>();
         int depth = 0;
         boolean quoted = false;

@@ -21,10 +21,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** A summary of a run in a few lines: leaders, failures of nodes and links, and why there is no leader at the end. */
+/**
+ * Observes a run and summarizes it in a few lines: leader changes, node and link failures, and the reason if the run
+ * ends without a leader.
+ */
 final class Timeline implements Checker {
     private static final int MAX_LINES = 14;
-    /** The maximum number of nodes for which splits of the network are shown; with more, they are not readable. */
+    /** The largest cluster for which network partitions are shown. With more nodes, the lines would be unreadable. */
     private static final int MAX_NODES = 30;
 
     private record Line(long atNanos, String text) {}
@@ -53,24 +56,24 @@ final class Timeline implements Checker {
         switch (o.kind()) {
             case CRASHED -> {
                 leaders.remove(o.node());
-                addLine(o, number(o.node()) + " crashes");
+                addLine(o, nodeName(o.node()) + " crashes");
                 updateGroups(o, world);
             }
             case STARTED -> {
                 if (o.atNanos() > 0) {
-                    addLine(o, number(o.node()) + " starts again");
+                    addLine(o, nodeName(o.node()) + " starts again");
                 }
                 updateGroups(o, world);
             }
-            case PAUSED -> addLine(o, number(o.node()) + " is paused");
+            case PAUSED -> addLine(o, nodeName(o.node()) + " is paused");
             case RESUMED -> {
-                String leading = leads(o, o.node(), world) ? " and leads" + otherLeaders(o, world) : "";
-                addLine(o, number(o.node()) + " resumes" + leading);
+                String leading = leads(o, o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
+                addLine(o, nodeName(o.node()) + " resumes" + leading);
             }
             case NETWORK -> updateGroups(o, world);
             case DISK -> {
                 if (o.detail().startsWith("disk returns")) {
-                    addLine(o, number(o.node()) + ": " + o.detail());
+                    addLine(o, nodeName(o.node()) + ": " + o.detail());
                 }
             }
             default -> {}
@@ -85,9 +88,9 @@ final class Timeline implements Checker {
         if (notice instanceof ElectionNotice.LeadUntil until) {
             leases.put(o.node(), until.untilNanos());
         } else if (notice instanceof ElectionNotice.Elected && leaders.add(o.node())) {
-            addLine(o, number(o.node()) + " leads" + otherLeaders(o, world));
+            addLine(o, nodeName(o.node()) + " leads" + describeOtherLeaders(o, world));
         } else if (notice instanceof ElectionNotice.Revoked && leaders.remove(o.node())) {
-            addLine(o, number(o.node()) + " steps down");
+            addLine(o, nodeName(o.node()) + " steps down");
         }
     }
 
@@ -99,15 +102,15 @@ final class Timeline implements Checker {
                 && (until == null || until >= world.localNanos(node, o.atNanos()));
     }
 
-    private String otherLeaders(Occurrence o, World world) {
+    private String describeOtherLeaders(Occurrence o, World world) {
         List<String> others = leaders.stream()
                 .filter(each -> !each.equals(o.node()) && leads(o, each, world))
-                .map(this::number)
+                .map(this::nodeName)
                 .toList();
         return others.isEmpty() ? "" : ", at the same time as " + String.join(" and ", others);
     }
 
-    private String number(NodeId node) {
+    private String nodeName(NodeId node) {
         return "node " + labels.label(node);
     }
 
@@ -165,21 +168,21 @@ final class Timeline implements Checker {
             out.println("             and so on: " + omitted + " more");
         }
         if (leaders.isEmpty()) {
-            out.println("   at the end  nobody leads" + missingMajority());
+            out.println("   at the end  nobody leads" + describeMissingMajority());
         }
     }
 
     /** Explains why a recorded run ends without a leader; empty if there is one. */
-    static Optional<String> whyNobodyLeads(RunFile recorded) {
+    static Optional<String> explainMissingLeader(RunFile recorded) {
         Timeline timeline = new Timeline(recorded.scenario());
         Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(timeline));
         return timeline.leaders.isEmpty()
-                ? Optional.of("nobody leads at the end" + timeline.missingMajority())
+                ? Optional.of("nobody leads at the end" + timeline.describeMissingMajority())
                 : Optional.empty();
     }
 
     /** Explains which majority is missing; empty if there is one or none is needed. */
-    private String missingMajority() {
+    private String describeMissingMajority() {
         int needed = voters / 2 + 1;
         int largest = groups == null
                 ? voters

@@ -12,6 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim twin}: checks that a scenario is deterministic, using {@link DeterminismChecks}. */
 @Command(
         name = "twin",
         header = "Checks that a scenario is deterministic.",
@@ -50,16 +51,16 @@ final class TwinCommand extends SimSubcommand {
             }
         }
         DeterminismChecks checks = new DeterminismChecks(changes.of(scenarioName, err(), "expect"));
-        boolean same = show(checks.lint());
-        same &= show(checks.twin());
-        same &= show(checks.handlers((int) Math.round(handlers * 10_000)));
+        boolean same = printResult(checks.lint());
+        same &= printResult(checks.twin());
+        same &= printResult(checks.handlers((int) Math.round(handlers * 10_000)));
         for (Path java : javas.isEmpty() ? List.of(Path.of(System.getProperty("java.home"))) : javas) {
-            same &= show(checks.hostile(java));
+            same &= printResult(checks.hostile(java));
         }
         return same ? HELD : VIOLATED;
     }
 
-    private boolean show(DeterminismChecks.Result result) {
+    private boolean printResult(DeterminismChecks.Result result) {
         PrintWriter out = out();
         boolean same = result.problems().isEmpty();
         out.println(result.check() + ": " + (same ? "nothing differs" : "DIFFERS"));

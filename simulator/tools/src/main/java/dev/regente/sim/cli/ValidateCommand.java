@@ -23,6 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim validate}: uses TLC to check that simulated runs are behaviours of a TLA+ model. */
 @Command(
         name = "validate",
         header = "Checks runs against a TLA+ model.",
@@ -187,6 +188,6 @@ final class ValidateCommand extends SimSubcommand {
         if (!extraSteps.isEmpty()) {
             out.println("steps outside Next, which the mapping declares: " + PlainText.lines(extraSteps));
         }
-        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? WRONG : HELD;
+        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : HELD;
     }
 }

@@ -13,6 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/**
+ * {@code sim view}: writes a trace, or the merged traces of several real nodes, as an HTML page or a single trace file.
+ */
 @Command(name = "view", description = "Shows a trace, or the merged traces of several nodes.")
 final class ViewCommand extends SimSubcommand {
     @Parameters(

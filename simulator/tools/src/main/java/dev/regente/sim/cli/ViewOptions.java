@@ -31,7 +31,7 @@ final class ViewOptions {
     private Path html;
 
     /** Rejects these options in commands that do not run a scenario to its end. */
-    void refuseFiles(String why) {
+    void rejectFileOptions(String why) {
         if (wantsFiles()) {
             throw new IllegalArgumentException("--html and --trace FILE show a whole run: " + why);
         }
@@ -47,9 +47,9 @@ final class ViewOptions {
         ViewFiles.write(shown, html, trace == null || PRINTED.equals(trace) ? null : Path.of(trace));
     }
 
-    /** Executes a run with the checkers that these options need. */
-    ScenarioRun.Outcome watch(Scenario scenario, PrintWriter out, Function<List<Checker>, ScenarioRun.Outcome> run)
-            throws IOException {
+    /** Executes a run, and writes the page and the trace that these options ask for. */
+    ScenarioRun.Outcome runAndRecord(
+            Scenario scenario, PrintWriter out, Function<List<Checker>, ScenarioRun.Outcome> run) throws IOException {
         boolean printed = PRINTED.equals(trace);
         Path file = trace == null || printed ? null : Path.of(trace);
         try (ViewFiles files = new ViewFiles(scenario, html, file)) {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+/** {@code sim why}: shows how the probability of failure grew during a recorded run, and names the critical event. */
 @Command(
         name = "why",
         header = "Finds the event that made a failure likely.",
@@ -52,7 +53,7 @@ final class WhyCommand extends SimSubcommand {
         FailureCurve.Result curve;
         try (ProgressLine line = new ProgressLine(err())) {
             curve = new FailureCurve(SystemUnderTest.named(recorded.scenario().system()), recorded, points, runs)
-                    .draw(broken, done -> line.show(() -> done + " points, " + done * runs + " runs"));
+                    .compute(broken, done -> line.show(() -> done + " points, " + done * runs + " runs"));
         }
         PrintWriter out = out();
         out.println("share of " + runs + " runs in which "
@@ -87,7 +88,7 @@ final class WhyCommand extends SimSubcommand {
                             ? "every run failed, from the beginning on"
                             : "from event " + curve.always() + " on every run failed");
         }
-        Timeline.whyNobodyLeads(recorded).ifPresent(out::println);
+        Timeline.explainMissingLeader(recorded).ifPresent(out::println);
         if (svg != null) {
             Files.writeString(svg, curve.svg(recorded.scenario().name()));
             out.println("picture: " + svg);

@@ -36,7 +36,12 @@ public record DeterminismChecks(Scenario scenario) {
                 new ScenarioRun(scenario).twin().stream().map(Object::toString).toList());
     }
 
-    /** Handles {@code ppm} of a million events twice, the second time by another kernel with the saved state. */
+    /**
+     * Handles a sample of the events twice and compares the results. The second time, a new kernel restored from the
+     * saved state handles the event.
+     *
+     * @param ppm the share of events to handle twice, in parts per million
+     */
     public Result handlers(int ppm) {
         Simulation simulation = new ScenarioRun(scenario)
                 .prepare(Choices.unrecorded(scenario.seed()))
@@ -53,9 +58,10 @@ public record DeterminismChecks(Scenario scenario) {
     }
 
     /**
-     * Runs the scenario here and in a hostile JVM, and compares each event.
+     * Runs the scenario in this JVM and in a differently configured one (see {@link HostileTwin}), and compares each
+     * event.
      *
-     * @param javaHome the directory of the Java for the other JVM
+     * @param javaHome the Java installation to use for the other JVM
      * @throws IOException if the other JVM cannot be started
      */
     public Result hostile(Path javaHome) throws IOException {

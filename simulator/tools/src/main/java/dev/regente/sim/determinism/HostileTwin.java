@@ -44,7 +44,10 @@ public record HostileTwin(Path javaHome) {
         }
     }
 
-    /** The main method of the other JVM: reads a scenario from standard input and prints each event. The arguments are the values of {@code --kernel}. */
+    /**
+     * The entry point of the second JVM. Reads a scenario from standard input and prints each event. The arguments are
+     * the values of {@code --kernel}.
+     */
     @SuppressWarnings("try") // the scenario finds the programs while they are open
     public static void main(String[] args) throws IOException {
         try (NamedPrograms programs = NamedPrograms.open(List.of(args))) {
@@ -55,24 +58,27 @@ public record HostileTwin(Path javaHome) {
     private static void printEvents() throws IOException {
         String yaml = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         Scenario scenario = ScenarioYaml.read("scenario", yaml);
-        Simulation simulation = begin(scenario);
+        Simulation simulation = prepareSimulation(scenario);
         PrintStream out = new PrintStream(new BufferedOutputStream(System.out), false, StandardCharsets.UTF_8);
         String line;
         do {
-            line = next(simulation, scenario);
+            line = stepAndDescribe(simulation, scenario);
             out.print(line + "\n");
         } while (!line.startsWith(ENDED));
         out.flush();
     }
 
-    private static Simulation begin(Scenario scenario) {
+    private static Simulation prepareSimulation(Scenario scenario) {
         return new ScenarioRun(scenario)
                 .prepare(Choices.seeded(scenario.seed()))
                 .stateAfterEveryEvent();
     }
 
-    /** Returns the next event with the state after it, or at the end the violations; each with the fingerprint. */
-    private static String next(Simulation simulation, Scenario scenario) {
+    /**
+     * Executes the next event and returns a line with the event, the resulting state and the fingerprint. At the end of
+     * the run, the line has the violations instead.
+     */
+    private static String stepAndDescribe(Simulation simulation, Scenario scenario) {
         String what;
         if (simulation.step(scenario.untilNanos())) {
             what = TwinRun.last(simulation);
@@ -98,10 +104,10 @@ public record HostileTwin(Path javaHome) {
             try (OutputStream in = other.getOutputStream()) {
                 in.write(ScenarioYaml.write(scenario).getBytes(StandardCharsets.UTF_8));
             }
-            Simulation simulation = begin(scenario);
+            Simulation simulation = prepareSimulation(scenario);
             String here;
             do {
-                here = next(simulation, scenario);
+                here = stepAndDescribe(simulation, scenario);
                 String there = events.readLine();
                 if (there == null) {
                     throw new IOException("the other JVM ended: "
@@ -116,7 +122,7 @@ public record HostileTwin(Path javaHome) {
         } finally {
             other.destroyForcibly().onExit().join();
             if (!errors.toFile().delete()) {
-                // Windows may take it for open a little longer than the process lives
+                // Windows may keep the file locked briefly after the exit
                 errors.toFile().deleteOnExit();
             }
         }
@@ -137,9 +143,9 @@ public record HostileTwin(Path javaHome) {
                 "-XX:TieredStopAtLevel=1",
                 "-Xmx512m",
                 "-Duser.language=tr",
-                "-Duser.country=TR", // the upper case of i is another letter
+                "-Duser.country=TR", // Turkish has unusual case rules for "i"
                 "-Duser.language.format=ar",
-                "-Duser.country.format=EG", // other digits
+                "-Duser.country.format=EG", // Arabic digits
                 "-Duser.timezone=Pacific/Chatham",
                 "-cp",
                 System.getProperty("java.class.path"),

@@ -23,9 +23,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Finds code that makes runs differ, in the byte code of a kernel and of all its own classes: clocks, random numbers,
- * threads, identity hashes, I/O, state shared between nodes, and the order of hash collections. Does not check classes
- * of the JDK and of the kernel contract. A finding is a hint and no proof, because the check reads code and not data.
+ * Scans the byte code of a kernel, and of the classes that it uses, for sources of non-determinism: clocks, random
+ * numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration order of hash collections.
+ * Classes of the JDK and of the kernel API are skipped. A finding is a hint rather than a proof, because the scan is
+ * static.
  */
 public final class KernelLint {
     static final String STATIC_STATE = "is static and can change: all nodes of a run share it, and so do runs";
@@ -57,8 +58,8 @@ public final class KernelLint {
 
     /** Where a source file creates hash collections, and where it iterates over maps and sets. */
     private static final class HashCollections {
-        private String made;
-        private final List<Finding> walks = new ArrayList<>();
+        private String creationSite;
+        private final List<Finding> iterations = new ArrayList<>();
     }
 
     private KernelLint(ClassLoader loader) {
@@ -70,13 +71,13 @@ public final class KernelLint {
         KernelLint lint = new KernelLint(kernel.getClassLoader());
         lint.readAll(kernel);
         lint.hashes.values().forEach(each -> {
-            if (each.made != null) {
-                for (Finding walk : each.walks) {
+            if (each.creationSite != null) {
+                for (Finding walk : each.iterations) {
                     lint.findings.add(new Finding(
                             walk.className(),
                             walk.method(),
                             walk.line(),
-                            walk.what() + ", and " + each.made,
+                            walk.what() + ", and " + each.creationSite,
                             walk.instead()));
                 }
             }
@@ -90,7 +91,7 @@ public final class KernelLint {
         try {
             lint.readAll(kernel);
         } catch (IllegalArgumentException e) {
-            // the library for byte code does not know a newer Java: the digest has the classes read so far
+            // ASM cannot read class files of a newer Java version, so the digest covers the classes read so far.
         }
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         lint.code.values().forEach(all::writeBytes);
@@ -124,7 +125,7 @@ public final class KernelLint {
             if (in != null) {
                 byte[] bytes = in.readAllBytes();
                 code.put(type, bytes);
-                new ClassReader(bytes).accept(new Reader(type), ClassReader.SKIP_FRAMES);
+                new ClassReader(bytes).accept(new ClassScanner(type), ClassReader.SKIP_FRAMES);
             }
         } catch (IOException e) {
             throw new IllegalArgumentException("cannot read the class " + type.replace('/', '.'), e);
@@ -136,12 +137,12 @@ public final class KernelLint {
         return loader == null ? ClassLoader.getSystemResourceAsStream(file) : loader.getResourceAsStream(file);
     }
 
-    private final class Reader extends ClassVisitor {
+    private final class ClassScanner extends ClassVisitor {
         private final String type;
         private final HashCollections file;
         private boolean isEnum;
 
-        Reader(String type) {
+        ClassScanner(String type) {
             super(API);
             this.type = type;
             int nested = type.indexOf('$');
@@ -160,7 +161,9 @@ public final class KernelLint {
         public FieldVisitor visitField(int access, String name, String descriptor, String signature, Object value) {
             boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
             boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
-            if (isStatic && (!isFinal || Forbidden.isMutable(descriptor)) && (access & Opcodes.ACC_SYNTHETIC) == 0) {
+            if (isStatic
+                    && (!isFinal || ForbiddenApis.isMutable(descriptor))
+                    && (access & Opcodes.ACC_SYNTHETIC) == 0) {
                 findings.add(new Finding(
                         className(), name, 0, STATIC_STATE, "make it a field of the kernel, saved by save()"));
             }
@@ -175,20 +178,20 @@ public final class KernelLint {
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] exceptions) {
             if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-                found(name, 0, "is synchronized", Forbidden.THREADS);
+                addFinding(name, 0, "is synchronized", ForbiddenApis.THREADS);
             }
-            return new Body(name);
+            return new MethodScanner(name);
         }
 
-        private void found(String method, int line, String what, String instead) {
+        private void addFinding(String method, int line, String what, String instead) {
             findings.add(new Finding(className(), method, line, what, instead));
         }
 
-        private final class Body extends MethodVisitor {
+        private final class MethodScanner extends MethodVisitor {
             private final String method;
             private int line;
 
-            Body(String method) {
+            MethodScanner(String method) {
                 super(API);
                 this.method = method;
             }
@@ -200,13 +203,13 @@ public final class KernelLint {
 
             @Override
             public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-                call(owner, name, descriptor, opcode);
+                checkMemberUse(owner, name, descriptor, opcode);
             }
 
             @Override
             public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
                 if (opcode == Opcodes.GETSTATIC || opcode == Opcodes.PUTSTATIC) {
-                    call(owner, name, descriptor, opcode);
+                    checkMemberUse(owner, name, descriptor, opcode);
                 }
             }
 
@@ -219,7 +222,7 @@ public final class KernelLint {
             public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
                 for (Object argument : arguments) {
                     if (argument instanceof Handle handle) {
-                        call(handle.getOwner(), handle.getName(), handle.getDesc(), 0);
+                        checkMemberUse(handle.getOwner(), handle.getName(), handle.getDesc(), 0);
                     }
                 }
             }
@@ -227,28 +230,32 @@ public final class KernelLint {
             @Override
             public void visitInsn(int opcode) {
                 if (opcode == Opcodes.MONITORENTER) {
-                    found(method, line, "locks", Forbidden.THREADS);
+                    addFinding(method, line, "locks", ForbiddenApis.THREADS);
                 }
             }
 
-            private void call(String owner, String name, String descriptor, int opcode) {
+            private void checkMemberUse(String owner, String name, String descriptor, int opcode) {
                 KernelLint.this.visit(owner);
                 boolean isSuperCall = opcode == Opcodes.INVOKESPECIAL && owner.equals("java/lang/Object");
                 boolean isEnumInitializer = isEnum && name.equals("<clinit>");
                 if (!isSuperCall && !isEnumInitializer) {
-                    Optional<String> instead = Forbidden.instead(owner, name);
-                    instead.ifPresent(better -> found(method, line, "uses " + shown(owner, name), better));
+                    Optional<String> instead = ForbiddenApis.adviceFor(owner, name);
+                    instead.ifPresent(better -> addFinding(method, line, "uses " + displayName(owner, name), better));
                 }
-                if (Forbidden.createsHashCollection(owner, name, descriptor) && file.made == null) {
-                    file.made = shown(owner, name) + " is used in line " + line;
+                if (ForbiddenApis.createsHashCollection(owner, name, descriptor) && file.creationSite == null) {
+                    file.creationSite = displayName(owner, name) + " is used in line " + line;
                 }
-                if (Forbidden.iterates(owner, name)) {
-                    file.walks.add(new Finding(
-                            className(), method, line, "iterates with " + shown(owner, name), Forbidden.ORDER));
+                if (ForbiddenApis.iterates(owner, name)) {
+                    file.iterations.add(new Finding(
+                            className(),
+                            method,
+                            line,
+                            "iterates with " + displayName(owner, name),
+                            ForbiddenApis.ORDER));
                 }
             }
 
-            private String shown(String owner, String name) {
+            private String displayName(String owner, String name) {
                 String simple = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
                 return name.equals("<init>") ? "new " + simple : simple + "." + name;
             }

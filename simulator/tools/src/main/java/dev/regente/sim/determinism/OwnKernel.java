@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Checks kernels that users wrote and that a scenario names by class. */
+/**
+ * Checks user-written kernels, which a scenario names by class, for non-determinism and for incompletely saved state.
+ */
 public final class OwnKernel {
     private OwnKernel() {}
 
@@ -32,19 +34,20 @@ public final class OwnKernel {
     }
 
     /**
-     * Returns warnings about byte code that may make runs differ. Commands print them always, because published numbers
-     * would be wrong: with a static field, for example, they depend on the number of parallel runs.
+     * Returns warnings about byte code that may make runs non-deterministic. Commands always print them, because
+     * results could be wrong: with a static field, for example, they depend on the number of parallel runs.
      */
     public static List<String> warnings(Class<?> kernel) {
         try {
             return KernelLint.of(kernel).stream().map(Object::toString).toList();
         } catch (IllegalArgumentException e) {
-            return List.of(); // the library for byte code does not know this newer Java
+            return List.of(); // ASM cannot read class files of this newer Java version
         }
     }
 
     /**
-     * Refuses a kernel whose saved state is incomplete. A search would take different states for one, and prove nothing.
+     * Rejects a kernel whose saved state is incomplete. The explorer would treat different states as equal, so its
+     * result would prove nothing.
      *
      * @param fresh a new kernel of the same node, which this method changes
      * @param when the moment, such as "after the timer ROUND of n2"

@@ -33,8 +33,8 @@ import java.util.stream.IntStream;
  * and the setting.
  */
 public final class UnsavedFields {
-    /** The objects whose comparison is under way, so that a cycle of references ends. */
-    private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The objects that are being compared, tracked to stop the recursion at reference cycles. */
+    private final Set<Object> inProgress = Collections.newSetFromMap(new IdentityHashMap<>());
 
     private UnsavedFields() {}
 
@@ -49,15 +49,15 @@ public final class UnsavedFields {
     }
 
     private List<String> differences(String path, Object one, Object other) {
-        if (one == other || one instanceof Host || one instanceof Setting || open.contains(one)) {
+        if (one == other || one instanceof Host || one instanceof Setting || inProgress.contains(one)) {
             return List.of();
         }
         if (one == null || other == null) {
             return List.of(path);
         }
-        open.add(one);
+        inProgress.add(one);
         try {
-            if (!one.getClass().equals(other.getClass()) || !isOwn(one.getClass()) || one instanceof Enum) {
+            if (!one.getClass().equals(other.getClass()) || !hasReadableFields(one.getClass()) || one instanceof Enum) {
                 return isSameContent(one, other) ? List.of() : List.of(path);
             }
             List<String> found = new ArrayList<>();
@@ -65,24 +65,24 @@ public final class UnsavedFields {
                 String name = path.isEmpty() ? field.getName() : path + "." + field.getName();
                 found.addAll(differences(name, field.get(one), field.get(other)));
             }
-            // an own class may extend a collection of the JDK
+            // A user's class may extend a JDK collection, whose fields cannot be read.
             boolean isCollection = one instanceof Collection || one instanceof Map;
             return found.isEmpty() && isCollection && !isSameContent(one, other) ? List.of(path) : found;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException("cannot read a field of " + one.getClass(), e);
         } finally {
-            open.remove(one);
+            inProgress.remove(one);
         }
     }
 
     /** Whether the fields of a class can be read; those of the JDK cannot. */
-    private static boolean isOwn(Class<?> type) {
+    private static boolean hasReadableFields(Class<?> type) {
         return !type.isArray() && type.getModule().isOpen(type.getPackageName(), UnsavedFields.class.getModule());
     }
 
     private static List<Field> fields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
-        for (Class<?> each = type; isOwn(each) && each != Object.class; each = each.getSuperclass()) {
+        for (Class<?> each = type; hasReadableFields(each) && each != Object.class; each = each.getSuperclass()) {
             for (Field field : each.getDeclaredFields()) {
                 if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
                     field.setAccessible(true);
@@ -162,7 +162,10 @@ public final class UnsavedFields {
         return true;
     }
 
-    /** Returns no bytes for an object of the JDK that does not show its content, such as a comparator. */
+    /**
+     * Returns the serialized form of an object. Objects that cannot be serialized, such as comparators, yield bytes
+     * that do not depend on their content.
+     */
     private static byte[] serialized(Object object) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {

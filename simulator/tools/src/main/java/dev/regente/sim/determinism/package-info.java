@@ -1,2 +1,5 @@
-/** Checks that runs are deterministic: by a hostile JVM, by repeated events, and by the byte code of kernels. */
+/**
+ * Checks that runs are deterministic: by comparing with a differently configured JVM, by handling events twice, and by
+ * scanning the byte code of kernels.
+ */
 package dev.regente.sim.determinism;

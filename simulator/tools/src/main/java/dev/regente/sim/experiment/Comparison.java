@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** A table of theoretical and measured values. */
+/** A table that compares theoretical values with values measured in the simulator, and records whether they agree. */
 final class Comparison {
     /** The maximum distance, in standard errors, between a sampled mean and theory. */
     private static final double MAX_STANDARD_ERRORS = 4;
@@ -53,7 +53,7 @@ final class Comparison {
     /** Adds rows for one algorithm and number of nodes. */
     record Subject(List<Row> rows, String section, String algorithm, int nodes) {
 
-        /** Adds a number that theory gives exactly. */
+        /** Adds a row for an exact theoretical value, which the measurement must equal. */
         void exact(String what, double theory, double measured) {
             boolean agrees = Math.abs(theory - measured) <= 1e-6 * Math.max(1, Math.abs(theory));
             add(what, theory, new Interval(measured, measured, measured), 1, agrees);
@@ -70,14 +70,20 @@ final class Comparison {
             add(what, theory, sample.meanInterval(), sample.size(), agrees);
         }
 
-        /** Adds a statistic, such as a probability. It agrees if theory is in the interval widened by this factor. */
+        /**
+         * Adds a row for a statistic such as a probability. It agrees if the theoretical value lies in the confidence
+         * interval, widened by the factor {@code times}.
+         */
         void within(double times, String what, double theory, Interval measured, int runs) {
             double low = measured.estimate() - times * (measured.estimate() - measured.low());
             double high = measured.estimate() + times * (measured.high() - measured.estimate());
             add(what, theory, measured, runs, new Interval(measured.estimate(), low, high).contains(theory));
         }
 
-        /** Adds a statistic that theory approximates: it may be this share of its value outside the interval. */
+        /**
+         * Adds a row for a theoretical approximation. It agrees if it lies outside the confidence interval by at most
+         * the fraction {@code share} of its value.
+         */
         void near(double share, String what, double theory, Interval measured, int runs) {
             double slack = share * theory;
             boolean agrees = theory >= measured.low() - slack && theory <= measured.high() + slack;

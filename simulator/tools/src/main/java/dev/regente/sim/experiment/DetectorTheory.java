@@ -1,6 +1,6 @@
 package dev.regente.sim.experiment;
 
-import static dev.regente.sim.experiment.PaperWorld.MILLI;
+import static dev.regente.sim.experiment.IdealCluster.MILLI;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Notice;
@@ -39,25 +39,25 @@ record DetectorTheory(Comparison table, long seed, int runs) {
     void compare() {
         table.section("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
         for (double bound : new double[] {1.05, 1.25, 1.5, 2.0, 2.05}) {
-            nfdS(bound);
+            compareNfdS(bound);
         }
         table.section("Failure detector phi accrual: intervals normal, mean 100 ms, deviation 10 ms");
         for (double phi : new double[] {0.5, 1, 2, 3, 5, 8, 10, 12}) {
-            phi(phi);
+            comparePhiAccrual(phi);
         }
         int[] sizes = {3, 5, 8, 16, 32, 64, 128, 256};
         table.section("SWIM: one member crashed, nothing lost");
         for (int n : sizes) {
-            swim(n);
+            compareSwim(n);
         }
         table.section("Steady state: messages a period");
         for (int n : sizes) {
-            steady(n);
+            compareSteadyState(n);
         }
     }
 
     private static Simulation simulation(
-            PaperWorld world, Function<Setting, Kernel<?>> kernel, int lossPpm, long seed) {
+            IdealCluster world, Function<Setting, Kernel<?>> kernel, int lossPpm, long seed) {
         Scenario scenario = world.scenario();
         return new Simulation(
                 scenario.conditions().with(new Conditions.Network(world.latency(), lossPpm, 0, 0, 1, true)),
@@ -65,7 +65,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                 Choices.unrecorded(seed));
     }
 
-    /** Measures wrong suspicions, in periods. */
+    /** Records how often false suspicions occur and how long they last, in heartbeat periods. */
     private static final class Mistakes implements Checker {
         final Sample recurrences = new Sample();
         final Sample durations = new Sample();
@@ -106,11 +106,12 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         }
     }
 
-    private void nfdS(double bound) {
+    private void compareNfdS(double bound) {
         long heartbeats = 400L * runs;
         double delta = bound - 1;
         Mistakes mistakes = new Mistakes(heartbeats);
-        PaperWorld world = PaperWorld.of("nfd-s", 2).times(new Latency.Exponential((long) (DELAY * ETA)), 3 * MILLI);
+        IdealCluster world =
+                IdealCluster.of("nfd-s", 2).times(new Latency.Exponential((long) (DELAY * ETA)), 3 * MILLI);
         simulation(world, setting -> new NfdS(setting, ETA, Math.round(delta * ETA)), (int) (LOSS * 1e6), seed)
                 .watch(mistakes)
                 .run(heartbeats * ETA);
@@ -121,7 +122,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         table.of("nfd-s", 2).within(2, what + "P_A", quality.accuracy(), mistakes.accuracy(), BATCHES);
     }
 
-    private void phi(double phi) {
+    private void comparePhiAccrual(double phi) {
         int times = Math.max(20, runs / 5);
         int count = 1_200;
         NormalDistribution normal = NormalDistribution.of(100, 10);
@@ -144,7 +145,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                 }
             };
             double z = Theory.phiQuantile(phi);
-            simulation(PaperWorld.of("phi", 2), setting -> new PhiAccrual(setting, intervals, 1_000, z), 0, run)
+            simulation(IdealCluster.of("phi", 2), setting -> new PhiAccrual(setting, intervals, 1_000, z), 0, run)
                     .watch(watch)
                     .run(end + ETA);
             silence.add(found[0] / 1e6);
@@ -161,8 +162,8 @@ record DetectorTheory(Comparison table, long seed, int runs) {
     }
 
     /** Measures the number of periods until a node that is down from the start is suspected. */
-    private void swim(int n) {
-        PaperWorld world = PaperWorld.of("swim", n).down(List.of(n));
+    private void compareSwim(int n) {
+        IdealCluster world = IdealCluster.of("swim", n).down(List.of(n));
         Sample periods = new Sample();
         for (int i = 0; i < Math.max(50, Math.min(10 * runs, 40 * runs / n)); i++) {
             Simulation run = simulation(world, setting -> new SwimProbe(setting, ETA), 0, seed + i);
@@ -176,19 +177,19 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         table.of("swim", n).mean(what, Theory.swimPeriods(n), periods);
     }
 
-    private void steady(int n) {
+    private void compareSteadyState(int n) {
         int periods = 10;
         Simulation everybody =
-                simulation(PaperWorld.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
+                simulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
         everybody.run(periods * ETA + ETA / 2);
         double sent = everybody.traffic().byType().get("HEARTBEAT").sent();
         table.of("all-to-all", n).exact("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
         // counted from the third period on, because new connections send the first heartbeats
-        double beats = beats(n, 2 + periods) - beats(n, 2);
+        double beats = countMessages(n, 2 + periods) - countMessages(n, 2);
         table.of("bully, classic", n).exact("messages a period, n-1: the leader's only", n - 1, beats / periods);
     }
 
-    private double beats(int nodes, int periods) {
+    private double countMessages(int nodes, int periods) {
         return Experiment.simulate("""
             cluster: { nodes: %1$d, safety: classic, heartbeat: 1s, timeout: 4s, initial-leader: %1$d }
             until: %2$dms

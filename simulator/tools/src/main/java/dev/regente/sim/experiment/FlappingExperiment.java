@@ -42,11 +42,14 @@ public final class FlappingExperiment implements Experiment {
     /**
      * The number of changes of leader.
      *
-     * @param toPrincipal how often the new leader was the principal
+     * @param toPrincipal how often the new leader was the preferred leader (the highest node)
      */
     record Changes(int all, int toPrincipal) {}
 
-    /** Counts the changes in ten minutes, with a principal that is up for {@code up} and down for a second in turn. */
+    /**
+     * Counts the leader changes in ten minutes, while the preferred leader is alternately up for {@code up} and down
+     * for one second.
+     */
     static Changes count(String up, long seed, String... settings) {
         ScenarioRun.Outcome outcome = Experiment.simulate(SCENARIO.formatted(up), seed, settings);
         int all = 0;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Measures elections of five nodes with a leader, after a link is cut in one direction for ever. */
+/** Measures how a cluster of five nodes with a leader reacts when links are permanently cut in one direction. */
 public final class OneWayCuts implements Experiment {
     private static final int LEADER = 5;
     private static final long CUT_MILLIS = 5_000;

@@ -1,6 +1,6 @@
 package dev.regente.sim.experiment;
 
-import static dev.regente.sim.experiment.PaperWorld.range;
+import static dev.regente.sim.experiment.IdealCluster.range;
 
 import dev.regente.sim.stats.Chart;
 import dev.regente.sim.stats.Interval;
@@ -24,11 +24,11 @@ record RingTheory(Comparison table, long seed, int runs) {
     private static final String STARTERS = "chang-roberts-starters";
 
     /**
-     * Means over random circles of n different numbers, sampled without the simulator. A row has n; the number
-     * of phases until one number is left, if each phase keeps only the local maxima; and the n(k+1) messages of
-     * Peterson's alternating form with k phases. Each mean is followed by its standard error.
+     * Reference means over random rings of n distinct ids, sampled without the simulator. Each row holds: n; the number
+     * of phases until one id is left, if each phase keeps only the local maxima; its standard error; the n(k+1)
+     * messages of Peterson's alternating algorithm with k phases; and their standard error.
      */
-    private static final double[][] CIRCLES = {
+    private static final double[][] REFERENCE_MEANS = {
         {16, 2.68845, 0.00232, 72.5264, 0.0413},
         {32, 3.18505, 0.00196, 172.6096, 0.0829},
         {64, 3.92415, 0.00148, 400.7584, 0.164},
@@ -47,33 +47,33 @@ record RingTheory(Comparison table, long seed, int runs) {
     void compare(int enumerated, int largest) {
         table.section("Rings: every order of up to " + enumerated + " nodes, all start");
         for (int n = 3; n <= enumerated; n++) {
-            everyOrder(n);
+            compareAllOrders(n);
         }
         table.section(RANDOM);
-        for (double[] circle : CIRCLES) {
+        for (double[] circle : REFERENCE_MEANS) {
             if (circle[0] <= largest) {
-                randomOrders((int) circle[0], circle);
+                compareRandomOrders((int) circle[0], circle);
             }
         }
         table.section("Rings: some start, or some are down");
         for (int n : new int[] {3, 5, 8, 16, 64}) {
-            starters(n);
+            compareStarters(n);
         }
         table.section("Rings: times");
         for (int n : new int[] {3, 5, 8, 16, 32, 64, 128, 256}) {
-            times(n);
+            compareTimes(n);
         }
     }
 
     private Measured run(String algorithm, List<Integer> ring) {
-        return PaperWorld.of(algorithm, ring).run(seed);
+        return IdealCluster.of(algorithm, ring).run(seed);
     }
 
-    private Measured oneStarts(String algorithm, int n, int starter) {
-        return PaperWorld.of(algorithm, n).starters(List.of(starter)).run(seed);
+    private Measured runWithSingleStarter(String algorithm, int n, int starter) {
+        return IdealCluster.of(algorithm, n).starters(List.of(starter)).run(seed);
     }
 
-    private void everyOrder(int n) {
+    private void compareAllOrders(int n) {
         List<int[]> rings = new ArrayList<>();
         addRings(n, List.of(n), rings); // each circular order once
         Sample chang = new Sample();
@@ -81,8 +81,8 @@ record RingTheory(Comparison table, long seed, int runs) {
         Sample phases = new Sample();
         for (int[] ring : rings) {
             List<Integer> ids = Arrays.stream(ring).boxed().toList();
-            chang.add(run(CHANG_ROBERTS, ids).election());
-            hirschberg.add(run(HIRSCHBERG_SINCLAIR, ids).election());
+            chang.add(run(CHANG_ROBERTS, ids).electionMessages());
+            hirschberg.add(run(HIRSCHBERG_SINCLAIR, ids).electionMessages());
             phases.add(run("dkr", ids).number("phases"));
         }
         table.of(CHANG_ROBERTS, n).exact("best: 2n-1", 2 * n - 1, chang.min());
@@ -99,8 +99,8 @@ record RingTheory(Comparison table, long seed, int runs) {
 
     private void checkFormula(
             int n, List<int[]> rings, String algorithm, String formula, ToDoubleFunction<int[]> messages) {
-        Predicate<int[]> differs =
-                ring -> run(algorithm, Arrays.stream(ring).boxed().toList()).total() != messages.applyAsDouble(ring);
+        Predicate<int[]> differs = ring ->
+                run(algorithm, Arrays.stream(ring).boxed().toList()).totalMessages() != messages.applyAsDouble(ring);
         table.of(algorithm, n).exact("rings that do not take " + formula, 0, (double)
                 rings.stream().filter(differs).count());
     }
@@ -117,17 +117,19 @@ record RingTheory(Comparison table, long seed, int runs) {
         }
     }
 
-    private void randomOrders(int n, double... circle) {
+    private void compareRandomOrders(int n, double... circle) {
         double phases = 2 * n * circle[1];
         double error = 2 * n * circle[2];
-        Sample chang = sample(CHANG_ROBERTS, n, Measured::election);
+        Sample chang = sample(CHANG_ROBERTS, n, Measured::electionMessages);
         table.of(CHANG_ROBERTS, n).mean("mean: n H(n)", Theory.changRobertsMean(n, n), chang);
-        Sample hirschberg = sample(HIRSCHBERG_SINCLAIR, n, Measured::election);
+        Sample hirschberg = sample(HIRSCHBERG_SINCLAIR, n, Measured::electionMessages);
         table.of(HIRSCHBERG_SINCLAIR, n).mean("mean, by windows", Theory.hirschbergSinclairMean(n), hirschberg);
-        table.of("dkr", n).mean("mean 2nP + 2n", phases + 2 * n, error, sample("dkr", n, Measured::total));
-        table.of("franklin", n).mean("mean 2nP + 3n", phases + 3 * n, error, sample("franklin", n, Measured::total));
-        table.of("peterson", n).mean("mean 2nP + 2n", phases + 2 * n, error, sample("peterson", n, Measured::total));
-        Sample alternating = sample("peterson-alternating", n, Measured::election);
+        table.of("dkr", n).mean("mean 2nP + 2n", phases + 2 * n, error, sample("dkr", n, Measured::totalMessages));
+        table.of("franklin", n)
+                .mean("mean 2nP + 3n", phases + 3 * n, error, sample("franklin", n, Measured::totalMessages));
+        table.of("peterson", n)
+                .mean("mean 2nP + 2n", phases + 2 * n, error, sample("peterson", n, Measured::totalMessages));
+        Sample alternating = sample("peterson-alternating", n, Measured::electionMessages);
         table.of("peterson-alternating", n).mean("mean n(k+1)", circle[3], circle[4], alternating);
     }
 
@@ -142,52 +144,54 @@ record RingTheory(Comparison table, long seed, int runs) {
         return sample;
     }
 
-    private void starters(int n) {
+    private void compareStarters(int n) {
         List<Integer> half = range(1, (n + 1) / 2);
         int k = half.size();
-        PaperWorld leLann = PaperWorld.of("le-lann", n);
-        table.of("le-lann", n).exact("all start: n^2", n * n, leLann.run(seed).total());
+        IdealCluster leLann = IdealCluster.of("le-lann", n);
+        table.of("le-lann", n).exact("all start: n^2", n * n, leLann.run(seed).totalMessages());
         table.of("le-lann", n)
-                .exact("k start: kn", k * n, leLann.starters(half).run(seed).total());
-        Measured one = oneStarts(LIST, n, 2);
-        table.of(LIST, n).exact("one starts: 2n", 2 * n, one.total());
+                .exact("k start: kn", k * n, leLann.starters(half).run(seed).totalMessages());
+        Measured one = runWithSingleStarter(LIST, n, 2);
+        table.of(LIST, n).exact("one starts: 2n", 2 * n, one.totalMessages());
         table.of(LIST, n).exact("one starts: ids carried, n(n+1)/2", n * (n + 1) / 2.0, one.number("idsCarried"));
         table.of(LIST, n)
-                .exact("all start: 2n^2", 2 * n * n, run(LIST, range(1, n)).total());
+                .exact("all start: 2n^2", 2 * n * n, run(LIST, range(1, n)).totalMessages());
         Measured down =
-                PaperWorld.of(LIST, n).down(List.of(n)).starters(List.of(1)).run(seed);
-        table.of(LIST, n).exact("n down, one starts: 2n attempts", 2 * n, down.total());
-        table.of(LIST, n).exact("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.delivered());
+                IdealCluster.of(LIST, n).down(List.of(n)).starters(List.of(1)).run(seed);
+        table.of(LIST, n).exact("n down, one starts: 2n attempts", 2 * n, down.totalMessages());
+        table.of(LIST, n).exact("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.deliveredMessages());
         Sample every = new Sample();
-        range(1, n).forEach(i -> every.add(oneStarts(CHANG_ROBERTS, n, i).total()));
+        range(1, n)
+                .forEach(
+                        i -> every.add(runWithSingleStarter(CHANG_ROBERTS, n, i).totalMessages()));
         table.of(CHANG_ROBERTS, n).exact("one starts: best, 2n", 2 * n, every.min());
         table.of(CHANG_ROBERTS, n).exact("one starts: mean, (5n-1)/2", (5.0 * n - 1) / 2, every.mean());
         table.of(CHANG_ROBERTS, n).exact("one starts: worst, 3n-1", 3 * n - 1, every.max());
-        Measured alone = oneStarts(STARTERS, n, 2);
-        table.of(STARTERS, n).exact("one starts: 2n", 2 * n, alone.total());
+        Measured alone = runWithSingleStarter(STARTERS, n, 2);
+        table.of(STARTERS, n).exact("one starts: 2n", 2 * n, alone.totalMessages());
         table.of(STARTERS, n).exact("one starts: it wins", 2, alone.number("finalLeader"));
         Sample some = new Sample();
         Random random = new Random(seed + n);
         List<Integer> order = new ArrayList<>(range(1, n));
         for (int i = 0; i < runs; i++) {
             Collections.shuffle(order, random);
-            PaperWorld world = PaperWorld.of(STARTERS, List.copyOf(order)).starters(half);
-            some.add(world.run(seed).election());
+            IdealCluster world = IdealCluster.of(STARTERS, List.copyOf(order)).starters(half);
+            some.add(world.run(seed).electionMessages());
         }
         table.of(STARTERS, n).mean(k + " start: mean, n H(k)", Theory.changRobertsMean(n, k), some);
     }
 
-    private void times(int n) {
+    private void compareTimes(int n) {
         Measured chang = run(CHANG_ROBERTS, range(1, n));
         table.of(CHANG_ROBERTS, n).exact("all start: elected at, n", n, chang.number("electedAtMillis"));
         table.of(CHANG_ROBERTS, n).exact("all start: last told at, 2n-1", 2 * n - 1, chang.number("agreedAtMillis"));
-        double worst = oneStarts(CHANG_ROBERTS, n, 1).number("electedAtMillis");
+        double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).number("electedAtMillis");
         table.of(CHANG_ROBERTS, n).exact("worst single starter: elected at, 2n-1", 2 * n - 1, worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
         double hirschberg = run(HIRSCHBERG_SINCLAIR, range(1, n)).number("electedAtMillis");
         String what = "elected at, 2(2^ceil(lg n)-1) + n";
         table.of(HIRSCHBERG_SINCLAIR, n).exact(what, 2 * ((1 << levels) - 1) + n, hirschberg);
-        double list = oneStarts(LIST, n, 1).number("agreedAtMillis");
+        double list = runWithSingleStarter(LIST, n, 1).number("agreedAtMillis");
         table.of(LIST, n).exact("one starts: last told at, 2n-1", 2 * n - 1, list);
     }
 

@@ -23,7 +23,7 @@ public final class TheoryExperiment implements Experiment {
         settings.progress().accept("Bully: " + comparison.rows().size() + " rows");
         new RingTheory(comparison, seed, runs).compare(9, 4096);
         settings.progress().accept("rings: " + comparison.rows().size() + " rows");
-        new ChanceTheory(comparison, seed, 10 * runs).compare();
+        new RandomizedElectionTheory(comparison, seed, 10 * runs).compare();
         settings.progress().accept("chances: " + comparison.rows().size() + " rows");
         new DetectorTheory(comparison, seed, runs).compare();
         List<Comparison.Row> differing = comparison.differing();

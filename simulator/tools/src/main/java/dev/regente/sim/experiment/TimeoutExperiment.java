@@ -5,7 +5,7 @@ import dev.regente.sim.stats.Sample;
 import java.util.List;
 import java.util.Locale;
 
-/** Counts how often a healthy leader loses its lead, for different timeouts and networks. */
+/** Measures how often a healthy leader loses leadership, for different timeouts and networks. */
 public final class TimeoutExperiment implements Experiment {
     private static final String SCENARIO = """
             name: timeouts
@@ -44,7 +44,7 @@ public final class TimeoutExperiment implements Experiment {
                 "network.loss=" + loss);
     }
 
-    /** Returns how often a lead ended. */
+    /** Returns how many times a leader lost leadership during the run. */
     static int ended(ScenarioRun.Outcome outcome) {
         return Math.max(0, ((Number) outcome.report().get("leaderChanges")).intValue() - 1);
     }

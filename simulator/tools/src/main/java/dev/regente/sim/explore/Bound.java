@@ -2,7 +2,7 @@ package dev.regente.sim.explore;
 
 import java.util.Locale;
 
-/** A bound of a state space. */
+/** A limit that keeps the explored state space finite, such as the number of crashes or the highest term. */
 public enum Bound {
     /** Number of nodes; 0 for the number in the scenario. */
     NODES(0, "N", "Number of nodes."),
@@ -14,7 +14,7 @@ public enum Bound {
     CRASHES(0, "N", "Crashes (1 for the library's election, else 0)."),
     /** Number of restarts; by default the number of crashes and lost disks. */
     RESTARTS(-1, "N", "Restarts (one for each crash and each lost or old disk)."),
-    /** Number of lost disks; the process ends, too. */
+    /** Number of crashes in which the node also loses its disk. */
     WIPES(0, "N", "Crashes that lose the disk (0)."),
     /** The highest term. */
     TERMS(2, "N", "The highest term (2)."),
@@ -28,13 +28,13 @@ public enum Bound {
     DRIFT_PPM(0, "PPM", "Clock drift, fast or slow, chosen for each node in each jump (0)."),
     /** Number of connections that open or close after the start. */
     LINKS(0, "N", "Connections that open or close (0)."),
-    /** Number of requests of the application, such as a hand-off or a sale. */
+    /** Number of application requests, such as a leadership transfer or a sale. */
     ASKS(0, "N", "Requests of the application, such as a leadership transfer or a sale (0)."),
     /** Number of different values that the application writes, such as sales. */
     VALUES(1, "N", "Different values that are written, such as sales (1)."),
     /** Whether writes take time (1), so that a crash may lose them, or are durable at once (0). */
     SLOW_DISK(1, "0|1", "1: a write completes in a step of its own, and a crash may lose it; 0: at once (1)."),
-    /** Number of disks that return from an older copy; the process ends, too. */
+    /** Number of crashes after which the node's disk is restored from an older copy. */
     RETURNS(0, "N", "Crashes after which the disk is an older copy (0).");
 
     private final int standard;
@@ -51,12 +51,12 @@ public enum Bound {
         return standard;
     }
 
-    /** The accepted values, for lists of options. */
+    /** Returns the placeholder for the accepted values in the command's help, such as {@code N|any}. */
     public String form() {
         return form;
     }
 
-    /** One line for lists of options. */
+    /** Returns the one-line description for the command's help. */
     public String description() {
         return description;
     }

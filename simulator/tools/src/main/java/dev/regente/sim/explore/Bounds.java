@@ -55,7 +55,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         return new Bounds(numbers, other, without);
     }
 
-    /** Returns these bounds; what they do not give is taken from {@code others}. */
+    /** Returns these bounds, with unset values taken from {@code others}. */
     public Bounds or(Bounds others) {
         Map<Bound, Integer> all = new TreeMap<>(others.numbers);
         all.putAll(numbers);

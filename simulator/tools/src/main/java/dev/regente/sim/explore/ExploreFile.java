@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * A counterexample as a text that can be mailed, read and edited: the explored system, its bounds, and the steps in
- * words, one on each line. The first line may name the version of the program. A replay looks for steps with the same
- * words, so a file stays valid as long as its steps are possible.
+ * A counterexample saved as readable, editable text: the explored system, its bounds, and one step per line. The first
+ * line may name the program version. A replay finds each step by its description, so a file stays valid as long as its
+ * steps are possible.
  *
  * <pre>
  * regente explore 2 0.6.0
@@ -63,7 +63,7 @@ public record ExploreFile(
         this(system, scenario, bounds, violation, begin, steps, NEWEST);
     }
 
-    /** Returns the scenario as the release that wrote this file has run it. */
+    /** Returns the scenario with the behaviour of the release that wrote this file. */
     public Scenario asExplored(Scenario written) {
         return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
     }

@@ -6,7 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** The cells of a line in a file of measurements or links, whose columns may also be separated by any number of spaces. */
+/**
+ * Splits the lines of a latency file or a link list into cells. Unlike in CSV, the separator is a pattern, so it can
+ * also be a run of spaces.
+ */
 final class Cells {
     private Cells() {}
 
@@ -40,8 +43,8 @@ final class Cells {
         return cells.stream().map(cell -> cell.replace("\"", "").strip()).toList();
     }
 
-    /** Whether a column has at least three whole numbers, each one more than the last. */
-    static boolean countLines(List<String> column) {
+    /** Returns whether a column looks like row numbers: at least three consecutive integers. */
+    static boolean isRowNumbering(List<String> column) {
         return column.size() > 2
                 && column.stream().allMatch(cell -> cell.matches("[0-9]{1,9}"))
                 && IntStream.range(1, column.size())

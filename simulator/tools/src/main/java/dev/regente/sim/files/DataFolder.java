@@ -58,7 +58,7 @@ public final class DataFolder implements DataFiles {
         });
     }
 
-    /** Says what was read from each file, so that a wrong unit or column is noticed. */
+    /** Returns a summary of what was read from each file, so that the user can notice a wrong unit or column. */
     public List<String> notes() {
         return notes.values().stream().sorted().toList();
     }
@@ -95,7 +95,10 @@ public final class DataFolder implements DataFiles {
         }
     }
 
-    /** Refuses a text that would cost its reader far more memory than its size. */
+    /**
+     * Returns the text unchanged, or rejects it if it has so many or such long lines that parsing would need too much
+     * memory.
+     */
     static String limited(String name, String text) {
         int number = 0;
         for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
@@ -113,7 +116,7 @@ public final class DataFolder implements DataFiles {
         return text;
     }
 
-    /** Decodes a text as programs save it: UTF-16 with its mark, UTF-8, or else one byte for each character. */
+    /** Decodes a file as UTF-16 if it has that byte order mark, otherwise as UTF-8, and falls back to ISO 8859-1. */
     static String decode(byte... bytes) {
         int mark = bytes.length < 2 ? 0 : ((bytes[0] & 255) << 8) | (bytes[1] & 255);
         Charset marked = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
@@ -121,7 +124,7 @@ public final class DataFolder implements DataFiles {
             String text = marked.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1); // numbers are the same in all of these
+            return new String(bytes, StandardCharsets.ISO_8859_1); // digits are the same in all single-byte encodings
         }
     }
 }

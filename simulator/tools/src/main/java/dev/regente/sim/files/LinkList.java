@@ -12,9 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads the links of a network: two node numbers on each line, separated by spaces, a tab, a comma, a semicolon or
- * hyphens. They are in the columns with headings such as Source and Target, or else in the first two. Ignores further
- * columns, comments, and links that are there twice. If the file counts nodes from 0, each number gets larger by one.
+ * Parses a file that lists the links of a network, with two node numbers per line. They may be separated by spaces, a
+ * tab, a comma, a semicolon or hyphens. The nodes are taken from columns with headings such as Source and Target, or
+ * else from the first two. Other columns, comments and duplicate links are ignored. If the file numbers nodes from 0,
+ * all numbers are increased by one.
  */
 final class LinkList {
     private static final Pattern COMMENT = Pattern.compile("(?:#|%|//).*|[,;]*");
@@ -45,25 +46,26 @@ final class LinkList {
         int target = 1;
         if (!rows.isEmpty() && isHeader(rows.get(0).text())) {
             Row header = rows.remove(0);
-            boolean named = place(header, SOURCE) >= 0 && place(header, TARGET) >= 0;
+            boolean named = findColumn(header, SOURCE) >= 0 && findColumn(header, TARGET) >= 0;
             if (named) {
-                source = place(header, SOURCE);
-                target = place(header, TARGET);
+                source = findColumn(header, SOURCE);
+                target = findColumn(header, TARGET);
             }
-            refuseRowNumbers(header, named, rows);
+            rejectAmbiguousFirstColumn(header, named, rows);
         }
         if (rows.isEmpty()) {
             throw new ScenarioException(name + " has no links; write two node numbers on each line, like 1,2");
         }
         List<int[]> pairs = new ArrayList<>();
         for (Row row : rows) {
-            pairs.add(pair(row, row.cell(source), row.cell(target)));
+            pairs.add(parsePair(row, row.cell(source), row.cell(target)));
         }
         int more = fromZero ? 1 : 0;
         Set<Topology.Link> links = new LinkedHashSet<>();
-        for (int[] pair : pairs) {
+        for (int[] parsePair : pairs) {
             links.add(new Topology.Link(
-                    NodeId.of(Math.min(pair[0], pair[1]) + more), NodeId.of(Math.max(pair[0], pair[1]) + more)));
+                    NodeId.of(Math.min(parsePair[0], parsePair[1]) + more),
+                    NodeId.of(Math.max(parsePair[0], parsePair[1]) + more)));
         }
         return List.copyOf(links);
     }
@@ -72,7 +74,10 @@ final class LinkList {
         return !line.matches("\"?[0-9].*");
     }
 
-    /** A header's sign separates the columns of all lines that have it, so that cells may be empty or contain spaces. */
+    /**
+     * Splits the text into rows. If the header uses a tab, semicolon or comma, every line that contains this separator
+     * is split only there, so that cells may be empty or contain spaces.
+     */
     private static List<Row> rows(String text) {
         List<Row> rows = new ArrayList<>();
         Pattern ofHeader = ANY_SEPARATOR;
@@ -98,21 +103,25 @@ final class LinkList {
         return rows;
     }
 
-    private static int place(Row header, Pattern heading) {
+    private static int findColumn(Row header, Pattern heading) {
         return IntStream.range(0, header.cells().size())
                 .filter(i -> heading.matcher(header.cell(i)).matches())
                 .findFirst()
                 .orElse(-1);
     }
 
-    /** Refuses a table whose first column may number its rows, unless the headings say where the nodes are. */
-    private void refuseRowNumbers(Row header, boolean named, List<Row> rows) {
+    /**
+     * Rejects a table whose first column could be either a node or a row number, unless the headings identify the node
+     * columns.
+     */
+    private void rejectAmbiguousFirstColumn(Row header, boolean named, List<Row> rows) {
         if (rows.isEmpty()
                 || !rows.stream().allMatch(row -> NODE.matcher(row.cell(2)).matches())) {
             return;
         }
-        boolean counts = Cells.countLines(rows.stream().map(row -> row.cell(0)).toList());
-        boolean unheaded = rows.get(0).cells().size() > header.cells().size(); // as R writes the names of rows
+        boolean counts =
+                Cells.isRowNumbering(rows.stream().map(row -> row.cell(0)).toList());
+        boolean unheaded = rows.get(0).cells().size() > header.cells().size(); // R writes row names without a heading
         if (named
                 ? counts && unheaded
                 : counts || ROW_NUMBER.matcher(header.cell(0)).matches()) {
@@ -122,7 +131,7 @@ final class LinkList {
         }
     }
 
-    private int[] pair(Row row, String source, String target) {
+    private int[] parsePair(Row row, String source, String target) {
         if (!NODE.matcher(source).matches() || !NODE.matcher(target).matches()) {
             throw error(
                     row.line(),

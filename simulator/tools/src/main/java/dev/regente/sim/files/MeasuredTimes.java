@@ -14,17 +14,21 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Reads measured durations: one on each line, a column of a table, or the output of {@code ping}. The unit stands after
- * the number, in the header, or in the scenario. A round trip counts half: a reply to {@code ping}, or a column whose
- * header names one. Skips comments, rows such as Total, and cells that are empty or say that a probe was lost.
+ * Parses a file of measured latencies: one value per line, a column of a table, or the output of {@code ping}. The unit
+ * may follow the number, or be given in the header or the scenario. Round-trip times are halved; these are replies to
+ * {@code ping}, and columns whose header mentions a round trip. Comments, summary rows such as Total, empty cells and
+ * lost probes are skipped.
  */
 final class MeasuredTimes {
     private static final BigDecimal HOUR = BigDecimal.valueOf(3_600_000_000_000L);
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
-    /** {@code time=12.3 ms} in the language of the user; the summary of Windows has spaces around the sign. */
+    /**
+     * Matches {@code time=12.3 ms} in any language. It does not match the summary of Windows, which has spaces around
+     * the equals sign.
+     */
     private static final Pattern REPLY = Pattern.compile("\\p{L}([=<])([0-9]+(?:[.,][0-9]+)?) ?ms\\b");
 
-    /** The number of a probe of {@code ping}, and the share of lost ones in its summary. */
+    /** Matches the sequence number of a {@code ping} probe. The next pattern matches the loss rate in its summary. */
     private static final Pattern SEQUENCE = Pattern.compile("(?:seq|req)=([0-9]{1,9})");
 
     private static final Pattern LOSS = Pattern.compile("[ (]([0-9]{1,3}(?:[.,][0-9]{1,9})?)%(?:\\s|$)");
@@ -54,7 +58,7 @@ final class MeasuredTimes {
     private final String column;
     private final String unit;
     private boolean roundTrips;
-    /** What the file has besides times, for the summary. */
+    /** Notes about skipped rows and lost probes, which are appended to the summary. */
     private String leftOut = "";
 
     /**
@@ -73,14 +77,16 @@ final class MeasuredTimes {
                 .lines()
                 .map(String::strip)
                 .toList();
-        List<Long> nanos = lines.stream().anyMatch(line -> REPLY.matcher(line).find()) ? replies(lines) : table(lines);
+        List<Long> nanos = lines.stream().anyMatch(line -> REPLY.matcher(line).find())
+                ? parsePingReplies(lines)
+                : parseTable(lines);
         if (nanos.isEmpty()) {
             throw new ScenarioException(name + " has no times; write one on each line, like 12.3 ms");
         }
         return nanos;
     }
 
-    private List<Long> replies(List<String> lines) {
+    private List<Long> parsePingReplies(List<String> lines) {
         roundTrips = true;
         List<Long> nanos = new ArrayList<>();
         for (int i = 0; i < lines.size(); i++) {
@@ -122,7 +128,7 @@ final class MeasuredTimes {
         }
     }
 
-    private List<Long> table(List<String> lines) {
+    private List<Long> parseTable(List<String> lines) {
         List<String> data = lines.stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
@@ -138,7 +144,7 @@ final class MeasuredTimes {
                 .noneMatch(cell -> VALUE.matcher(cell).matches());
         Pattern titles = separator.pattern().equals(SPACES) ? Pattern.compile("\\s+") : separator;
         List<String> header = hasHeader ? Cells.of(rows.get(0).text(), titles) : List.of();
-        int place = place(rows, header);
+        int place = findColumn(rows, header);
         String title = place < header.size() ? words(header.get(place)) : "";
         roundTrips = ROUND_TRIP.matcher(title).find();
         List<Row> probes = withoutSummaries(rows.subList(hasHeader ? 1 : 0, rows.size()));
@@ -146,11 +152,11 @@ final class MeasuredTimes {
                 .filter(row -> !LOST.matcher(row.cell(place)).matches())
                 .toList();
         noteLoss(100.0 * (probes.size() - values.size()) / probes.size());
-        refuseThousands(values, place);
+        rejectAmbiguousSeparators(values, place);
         List<Long> nanos = values.stream()
                 .map(row -> nanos(row.line(), row.cell(place), unitOf(row.line(), row.cell(place), title)))
                 .toList();
-        refuseUnnamedSummary(values, nanos, place);
+        rejectUnlabelledSummary(values, nanos, place);
         return nanos;
     }
 
@@ -169,8 +175,11 @@ final class MeasuredTimes {
         return rows.subList(0, end);
     }
 
-    /** Refuses a row whose first cell is no number although all above it are, and a last time that is the sum of the others. */
-    private void refuseUnnamedSummary(List<Row> rows, List<Long> nanos, int place) {
+    /**
+     * Rejects what looks like an unlabelled summary row: a row whose first cell is not numeric although all cells above
+     * it are, or a last value that equals the sum of the others.
+     */
+    private void rejectUnlabelledSummary(List<Row> rows, List<Long> nanos, int place) {
         int numbered = (int) rows.stream()
                 .takeWhile(row -> row.cell(0).matches("[0-9][-0-9:./ TZ]*"))
                 .count();
@@ -188,10 +197,11 @@ final class MeasuredTimes {
     }
 
     /**
-     * Refuses 1,012 or 1.012 beside 980: the sign may stand between thousands, or before a fraction. A point is the usual sign of
-     * a fraction, so it is in doubt only if the whole numbers are nearer to thousands: 12 beside 12.345 is not.
+     * Rejects values such as 1,012 or 1.012 next to 980, where the separator could mark either thousands or decimals. A
+     * point usually marks decimals, so it counts as ambiguous only if the integers in the column are closer to the
+     * thousands reading: 12.345 next to 12 is accepted.
      */
-    private void refuseThousands(List<Row> rows, int place) {
+    private void rejectAmbiguousSeparators(List<Row> rows, int place) {
         int largestWhole = rows.stream()
                 .map(row -> WHOLE.matcher(row.cell(place)))
                 .filter(Matcher::matches)
@@ -219,7 +229,7 @@ final class MeasuredTimes {
         }
     }
 
-    /** The sign between columns, as a pattern; a comma between two numbers may belong to one number. */
+    /** Returns the column separator as a regular expression. A comma between digits may be a decimal comma instead. */
     private String separator(List<String> data) {
         String second = data.isEmpty() ? "" : data.get(Math.min(1, data.size() - 1));
         if (second.contains("\t") || second.contains(";")) {
@@ -239,15 +249,15 @@ final class MeasuredTimes {
         return VALUE.matcher(line.replace("\"", "")).matches();
     }
 
-    /** Whether the numbers before the commas count the lines. */
+    /** Returns whether the numbers before the first comma are row numbers. */
     private static boolean isNumbering(List<String> data) {
-        return Cells.countLines(data.stream()
+        return Cells.isRowNumbering(data.stream()
                 .filter(line -> line.matches("[0-9]{1,9},.*"))
                 .map(line -> line.substring(0, line.indexOf(',')))
                 .toList());
     }
 
-    private int place(List<Row> rows, List<String> header) {
+    private int findColumn(List<Row> rows, List<String> header) {
         int width = rows.get(rows.size() - 1).cells().size();
         if (column == null && width == 1) {
             return 0;
@@ -271,7 +281,10 @@ final class MeasuredTimes {
         throw new ScenarioException(name + " has no column \"" + column + "\" (there are " + there + ")");
     }
 
-    /** The place of the unit in {@link #UNITS}: that after the number, of the scenario, or of the header. */
+    /**
+     * Returns the index of a value's unit in {@link #UNITS}. The unit after the number takes precedence, then that of
+     * the scenario, then that of the header.
+     */
     private int unitOf(int line, String cell, String title) {
         Matcher value = VALUE.matcher(cell);
         if (!value.matches()) {

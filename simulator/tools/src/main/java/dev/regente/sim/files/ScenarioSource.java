@@ -118,8 +118,8 @@ public record ScenarioSource(String name, String text, DataFolder files) {
     }
 
     /**
-     * Warns of settings of the cluster that its algorithm does not know. They are no errors, because released versions
-     * ran such scenarios.
+     * Returns warnings about cluster settings that the scenario's algorithm ignores. They are not errors, because
+     * earlier releases accepted such scenarios.
      *
      * @param scenario what {@link #scenario(List)} returned for these settings
      */

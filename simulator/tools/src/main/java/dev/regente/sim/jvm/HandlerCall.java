@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The event that a thread is handling. Other threads can read it, because a handler may never return. It costs the
- * handling thread two plain writes per event.
+ * Tracks which event a thread's kernel is currently handling, so that a watchdog thread can detect a handler that never
+ * returns. The cost for the handling thread is two plain writes per event.
  */
 public final class HandlerCall implements HandlerObserver {
-    /** Receives the call of each thread that handles events. Threads inherit it from the thread that starts them. */
+    /** Is notified of the {@code HandlerCall} of each thread that handles events. Child threads inherit it. */
     private static final InheritableThreadLocal<Consumer<HandlerCall>> WATCHER = new InheritableThreadLocal<>();
 
     private static final ThreadLocal<HandlerCall> OWN = ThreadLocal.withInitial(HandlerCall::new);

@@ -13,9 +13,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Limits the time in which a kernel must handle an event, so that an endless loop does not block the caller for ever.
- * The kernels run on a daemon thread, because Java cannot stop a thread: after a timeout it continues until the program
- * ends. The limit never changes the result of a run: there is the same result, or none.
+ * A watchdog that limits how long a kernel may take to handle one event, so that an endless loop does not block the
+ * caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread: after a timeout, it keeps running
+ * until the JVM exits. The limit never changes the result of a run; it can only abort the run.
  *
  * <p>The limit is 30 s, or the system property {@code regente.handler}; 0 for none. It counts only seconds in which
  * this program runs, not those in which the machine sleeps, a debugger suspends the program or the garbage collector
@@ -44,10 +44,10 @@ public final class HandlerWatch {
      * @throws Exception if the work throws it
      */
     public static <T> T call(Callable<T> work) throws Exception {
-        long maxSeconds = Units.nanos(System.getProperty("regente.handler", "30s"));
-        return maxSeconds == 0
+        long maxNanos = Units.nanos(System.getProperty("regente.handler", "30s"));
+        return maxNanos == 0
                 ? work.call()
-                : new HandlerWatch(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(maxSeconds))).runGuarded(work);
+                : new HandlerWatch(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(maxNanos))).runGuarded(work);
     }
 
     /** Runs work that throws no checked exception. */

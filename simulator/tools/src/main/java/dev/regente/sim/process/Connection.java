@@ -12,8 +12,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * The requests to one process of a program, and to its twin if it has one. Callers hold the lock of this object from a
- * request to its last reply. After a breach of the protocol the process is killed, and every request fails.
+ * The connection to one process of an external kernel program. If the program has a twin (a second process that detects
+ * non-determinism), each request goes to both and the replies are compared. Callers must hold this object's lock from a
+ * request until its last reply. After a protocol violation the process is killed, and every later request fails.
  */
 final class Connection implements AutoCloseable {
     /** The version of the protocol. */
@@ -31,7 +32,7 @@ final class Connection implements AutoCloseable {
     private int questions;
 
     /**
-     * Starts the processes; {@link #greet} follows.
+     * Starts the processes; {@link #handshake} follows.
      *
      * @throws KernelFailure if the program cannot be started
      */
@@ -44,7 +45,7 @@ final class Connection implements AutoCloseable {
                 children.add(new ChildProcess(launch.starter().start(true)));
             }
         } catch (IOException e) {
-            throw end("cannot be started: " + e.getMessage());
+            throw abort("cannot be started: " + e.getMessage());
         }
     }
 
@@ -53,14 +54,15 @@ final class Connection implements AutoCloseable {
      *
      * @throws KernelFailure if it reports an error, or speaks another protocol
      */
-    synchronized void greet(String preamble) {
+    synchronized void handshake(String preamble) {
         write(preamble);
         Value.Rec reply = request(request("hello").with("version", VERSION));
         if (reply.has("error")) {
             close();
             throw new KernelFailure(error(reply));
         } else if (!Value.of(VERSION).equals(reply.fields().get("version"))) {
-            throw end("answers hello with " + JsonValues.write(reply) + ", and not with {\"version\":" + VERSION + "}");
+            throw abort(
+                    "answers hello with " + JsonValues.write(reply) + ", and not with {\"version\":" + VERSION + "}");
         }
     }
 
@@ -74,7 +76,10 @@ final class Connection implements AutoCloseable {
         return KernelFailure.brief(reply.get("error").toString());
     }
 
-    /** Returns a new number for a kernel. The process is told to forget it when the owner is garbage. */
+    /**
+     * Allocates an id for a new kernel. After {@code owner} has been garbage-collected, the process is told to discard
+     * that kernel.
+     */
     long newKernel(Object owner) {
         List<Value> gone = new ArrayList<>();
         for (Value each = unused.poll(); each != null; each = unused.poll()) {
@@ -95,14 +100,17 @@ final class Connection implements AutoCloseable {
         return exchange(request);
     }
 
-    /** Answers the question with which the last reply ended, and returns the next reply. */
+    /**
+     * Sends the result of the {@code choose} or {@code persist} effect that ended the last reply, and returns the next
+     * reply.
+     */
     Value.Rec answer(long answer) {
         return exchange(answerOf(answer));
     }
 
     private Value.Rec answerOf(long answer) {
         if (++questions > MAX_QUESTIONS) {
-            throw end("chose or wrote more than " + MAX_QUESTIONS + " times in one event");
+            throw abort("chose or wrote more than " + MAX_QUESTIONS + " times in one event");
         }
         return request("answer").with("answer", answer);
     }
@@ -113,12 +121,12 @@ final class Connection implements AutoCloseable {
     }
 
     /** Whether the last effect of a reply waits for an answer. */
-    static boolean asks(Value.Rec reply) {
+    static boolean awaitsAnswer(Value.Rec reply) {
         List<Value> effects = effects(reply);
-        return !effects.isEmpty() && !reply.has("error") && isQuestion(effects.get(effects.size() - 1));
+        return !effects.isEmpty() && !reply.has("error") && needsAnswer(effects.get(effects.size() - 1));
     }
 
-    static boolean isQuestion(Value effect) {
+    static boolean needsAnswer(Value effect) {
         return is(effect, "choose") || is(effect, "persist");
     }
 
@@ -138,7 +146,7 @@ final class Connection implements AutoCloseable {
             byte[] twinLine = children.size() == 1 ? line : children.get(1).readLine();
             return Arrays.equals(line, twinLine) ? reply : compare(reply, parse(twinLine));
         } catch (IOException e) {
-            throw end(e.getMessage());
+            throw abort(e.getMessage());
         }
     }
 
@@ -152,7 +160,7 @@ final class Connection implements AutoCloseable {
                 child.write(bytes);
             }
         } catch (IOException e) {
-            throw end(e.getMessage());
+            throw abort(e.getMessage());
         }
     }
 
@@ -172,10 +180,13 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Returns the reply if the twin's has the same meaning; else an error, after both have finished the request. */
+    /**
+     * Returns the reply if the twin's reply is equivalent. Otherwise lets both processes finish the request, and
+     * returns an error reply.
+     */
     private Value.Rec compare(Value.Rec reply, Value.Rec twin) throws IOException {
-        List<Value> own = compared(reply);
-        List<Value> other = compared(twin);
+        List<Value> own = comparableParts(reply);
+        List<Value> other = comparableParts(twin);
         if (own.equals(other) || (reply.has("error") && twin.has("error"))) {
             return reply;
         }
@@ -192,8 +203,8 @@ final class Connection implements AutoCloseable {
                                 + own.get(first) + " becomes " + other.get(first));
     }
 
-    /** Returns the parts of a reply in the order of their comparison. What a kernel prints may differ. */
-    private static List<Value> compared(Value.Rec reply) {
+    /** Returns the parts of a reply that must be equal in the twin, in order. Printed output is excluded. */
+    private static List<Value> comparableParts(Value.Rec reply) {
         List<Value> parts = new ArrayList<>(effects(reply));
         parts.removeIf(effect -> is(effect, "print"));
         if (reply.fields().get("state") instanceof Value.Rec state) {
@@ -204,13 +215,13 @@ final class Connection implements AutoCloseable {
     }
 
     private void finish(ChildProcess child, Value.Rec first) throws IOException {
-        for (Value.Rec reply = first; asks(reply); reply = parse(child.readLine())) {
+        for (Value.Rec reply = first; awaitsAnswer(reply); reply = parse(child.readLine())) {
             child.write((JsonValues.write(answerOf(0)) + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
-    /** Kills the process because of what it did, and returns the failure to throw. */
-    KernelFailure end(String what) {
+    /** Kills the process after a protocol violation or an I/O error, and returns the exception to throw. */
+    KernelFailure abort(String what) {
         if (ended == null) {
             ended = KernelFailure.brief("the program " + name + " " + what);
         }

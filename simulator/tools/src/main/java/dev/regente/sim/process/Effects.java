@@ -11,7 +11,10 @@ import dev.regente.sim.algorithm.paper.Sale;
 import java.util.List;
 import java.util.Map;
 
-/** Carries out the effects of the kernel protocol. */
+/**
+ * Applies the effects that an external kernel returns, such as sending a message or starting a timer, to the
+ * simulator's host.
+ */
 final class Effects {
     private static final int MAX_NAME = 200;
     private static final RecordValues NOTICES = new RecordValues(List.of(
@@ -30,7 +33,7 @@ final class Effects {
      * Passes an effect to the host.
      *
      * @return the answer to {@code choose} or {@code persist}; else 0
-     * @throws IllegalArgumentException if it is no effect, or the host refuses it
+     * @throws IllegalArgumentException if the value is not a valid effect, or the host rejects it
      */
     static long apply(Value value, Host<JsonMessage> host) {
         Value.Rec effect = JsonValues.object(value);

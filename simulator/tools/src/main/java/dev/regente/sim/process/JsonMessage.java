@@ -3,7 +3,10 @@ package dev.regente.sim.process;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 
-/** A message of a kernel in a process: any value of the protocol. It is counted under its {@code $type}. */
+/**
+ * A message sent by a kernel that runs in an external process. Its content is any JSON value, and traffic statistics
+ * count it under its {@code $type} field.
+ */
 public record JsonMessage(Value content) implements CountedMessage {
     @Override
     public String type() {

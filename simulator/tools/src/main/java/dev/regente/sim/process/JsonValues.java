@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * Converts the JSON of the kernel protocol to a {@link Value} and back, without loss. JSON texts with the same meaning
  * give equal values, and a value gives one canonical text.
  *
- * <p>A value has no truth values, null or fractions. They become the texts {@code true}, {@code null} or {@code 0.5},
+ * <p>{@code Value} has no booleans, null or floating-point numbers. They become the texts\n * {@code true}, {@code null} or {@code 0.5},
  * which read well in a trace. A string that looks like one of them gets a leading quotation mark.
  */
 public final class JsonValues {
@@ -53,7 +53,7 @@ public final class JsonValues {
         return Value.of(isLiteral(text) || text.startsWith("\"") ? "\"" + text : text);
     }
 
-    /** Returns a truth value as a value. */
+    /** Converts a boolean to a value. */
     public static Value of(boolean flag) {
         return Value.of(Boolean.toString(flag));
     }
@@ -95,58 +95,58 @@ public final class JsonValues {
         } else if (value instanceof Value.Rec rec && rec.name().startsWith("$")) {
             return rec.seq(ITEMS);
         }
-        throw wrong(value, "an array");
+        throw typeMismatch(value, "an array");
     }
 
-    /** Returns the string that a value is. */
+    /** Converts a value to a string, or throws {@code IllegalArgumentException} if it has another type. */
     public static String string(Value value) {
         if (value instanceof Value.Text text && !isLiteral(text.value())) {
             return text.value().startsWith("\"") ? text.value().substring(1) : text.value();
         }
-        throw wrong(value, "a string");
+        throw typeMismatch(value, "a string");
     }
 
-    /** Returns the whole number that a value is. */
+    /** Converts a value to a {@code long}. */
     static long number(Value value) {
         if (value instanceof Value.Num number) {
             return number.value();
         }
-        throw wrong(value, "a whole number");
+        throw typeMismatch(value, "a whole number");
     }
 
-    /** Returns the number of 32 bits that a value is. */
+    /** Converts a value to an {@code int}. */
     static int integer(Value value) {
         long number = number(value);
         if (number != (int) number) {
-            throw wrong(value, "a number of 32 bits");
+            throw typeMismatch(value, "a number of 32 bits");
         }
         return (int) number;
     }
 
-    /** Returns the number that a value is. */
+    /** Converts an integer or floating-point value to a {@code double}. */
     static double real(Value value) {
         return value instanceof Value.Text text && isLiteral(text.value()) && !WORDS.contains(text.value())
                 ? Double.parseDouble(text.value())
                 : (double) number(value);
     }
 
-    /** Returns the truth value that a value is. */
+    /** Converts a value to a {@code boolean}. */
     static boolean flag(Value value) {
         if (!value.equals(of(true)) && !value.equals(of(false))) {
-            throw wrong(value, "true or false");
+            throw typeMismatch(value, "true or false");
         }
         return value.equals(of(true));
     }
 
-    /** Returns the object that a value is. */
+    /** Converts a value to a JSON object. */
     static Value.Rec object(Value value) {
         if (value instanceof Value.Rec rec && !rec.name().startsWith("$")) {
             return rec;
         }
-        throw wrong(value, "an object");
+        throw typeMismatch(value, "an object");
     }
 
-    private static IllegalArgumentException wrong(Value value, String expected) {
+    private static IllegalArgumentException typeMismatch(Value value, String expected) {
         return new IllegalArgumentException(KernelFailure.brief(write(value)) + " is not " + expected);
     }
 
@@ -161,7 +161,7 @@ public final class JsonValues {
     /**
      * Reads one JSON value in UTF-8.
      *
-     * @throws IllegalArgumentException if it is none, or breaks a rule of the protocol
+     * @throws IllegalArgumentException if the input is not valid JSON, or breaks a rule of the protocol
      */
     public static Value read(byte[] json) {
         try (JsonParser parser = JSON.createParser(json)) {
@@ -224,7 +224,7 @@ public final class JsonValues {
             case "$map" -> {
                 for (Value pair : items(content)) {
                     if (!(pair instanceof Value.Seq seq) || seq.items().size() != 2) {
-                        throw wrong(pair, "a key and a value");
+                        throw typeMismatch(pair, "a key and a value");
                     }
                 }
                 yield tagged(tag, items(content));

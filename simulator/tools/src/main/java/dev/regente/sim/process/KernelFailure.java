@@ -1,6 +1,9 @@
 package dev.regente.sim.process;
 
-/** An error that a kernel's program reported, or a breach of the protocol. Its text is all: it has no stack trace. */
+/**
+ * An error that an external kernel program reported, or a violation of the protocol by that program. It has a message
+ * but no stack trace.
+ */
 public final class KernelFailure extends RuntimeException {
     private static final int MAX_TEXT = 600;
 
@@ -15,7 +18,7 @@ public final class KernelFailure extends RuntimeException {
         this.end = end;
     }
 
-    /** Whether the process has ended or was killed; else the program itself has reported the error. */
+    /** Returns true if the process exited or was killed, and false if the program itself reported the error. */
     public boolean isEnd() {
         return end;
     }

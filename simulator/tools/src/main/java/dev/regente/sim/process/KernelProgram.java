@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * A program whose processes host kernels. A process starts when a thread first needs it, hosts all nodes of many runs,
- * and is replaced when it has ended. Thread-safe.
+ * An external program whose processes run kernels. A process is started when a thread first needs it, runs all nodes of
+ * many runs, and is replaced if it exits. Thread-safe.
  */
 public final class KernelProgram implements AutoCloseable {
     private static final int MAX_WARNINGS = 20;
@@ -22,7 +22,10 @@ public final class KernelProgram implements AutoCloseable {
     private final ThreadLocal<Integer> place;
     private volatile boolean closed;
 
-    /** Creates a program that runs in at most this many processes, not counting twins. Threads take turns in them. */
+    /**
+     * Creates a program that uses at most this many processes, not counting twins (see {@link Launch}). Threads are
+     * assigned to the processes round-robin.
+     */
     @SuppressWarnings("ThreadLocalUsage") // each program spreads threads over its own processes
     public KernelProgram(Launch launch, int processes) {
         this.launch = launch;
@@ -74,7 +77,7 @@ public final class KernelProgram implements AutoCloseable {
             if (closed) {
                 connection.close();
             }
-            connection.greet(launch.preamble());
+            connection.handshake(launch.preamble());
         }
         return connection;
     }

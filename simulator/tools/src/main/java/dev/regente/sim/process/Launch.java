@@ -16,7 +16,10 @@ public record Launch(String name, Starter starter, String preamble, boolean twin
     /** Starts a process of the program. */
     @FunctionalInterface
     public interface Starter {
-        /** Starts the process, or its twin, which differs in what must have no effect. */
+        /**
+         * Starts the process. If {@code twin} is true, starts it with different settings that must not affect the
+         * kernel, such as another hash seed.
+         */
         Process start(boolean twin) throws IOException;
     }
 }

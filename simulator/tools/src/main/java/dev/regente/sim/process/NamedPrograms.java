@@ -19,10 +19,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The programs that the option {@code --kernel} names, for scenarios with {@code algorithm: process:NAME}. Nothing else
- * adds one: a scenario or a recorded run may come from anybody, and has only the name.
+ * The external kernel programs given with {@code --kernel}, for scenarios with {@code algorithm: process:NAME}. Only
+ * the command line can define a program. Scenarios and recorded runs contain just its name, because they may come from
+ * untrusted sources.
  *
- * <p>They hold for the thread that opens them, and for the threads that it starts, until they are closed.
+ * <p>The programs are visible to the thread that opens them and to its child threads, until they are closed.
  */
 public final class NamedPrograms implements AutoCloseable {
     private static final InheritableThreadLocal<NamedPrograms> OPEN = new InheritableThreadLocal<>();
@@ -171,7 +172,9 @@ public final class NamedPrograms implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns a warning for each program that nothing has asked for: the verdict is not about it. */
+    /**
+     * Returns a warning for each program that no scenario used, so that nobody assumes that the verdict applies to it.
+     */
     public List<String> unused() {
         return programs.keySet().stream()
                 .filter(name -> !used.contains(name))

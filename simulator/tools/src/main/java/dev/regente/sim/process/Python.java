@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * An installed Python, which runs kernels on the package {@code regente.py}.
+ * A Python installation, used to run kernels that are written with the {@code regente.py} module.
  *
  * @param executable the interpreter, without a launcher such as {@code py} or that of pyenv
  * @param prefix the directory below which its standard library lies
@@ -29,7 +29,10 @@ public record Python(Path executable, Path prefix) {
     private static final String PROBE = "import json,sys;sys.exit(1) if sys.version_info<(3,9) else"
             + " print(json.dumps([sys.executable,sys.base_prefix]))";
 
-    /** Reads the package and the kernel's files from standard input, so that the process needs no file of ours. */
+    /**
+     * The bootstrap script. It reads {@code regente.py} and the kernel's sources from standard input, so that no files
+     * need to be written.
+     */
     private static final String BOOT = "import sys;sys.path[:]=filter(None,sys.path);import json,types;"
             + "p,f,k,c=json.loads(sys.stdin.buffer.readline());m=sys.modules['regente']=types.ModuleType('regente');"
             + "exec(compile(p,'regente.py','exec'),vars(m));m._serve(dict(f),k,c)";
@@ -57,7 +60,10 @@ public record Python(Path executable, Path prefix) {
                         : VARIABLE + " is " + named + ", which is not Python 3.9 or later");
     }
 
-    /** Returns the commands to try. On Windows {@code python3} is mostly a link to the store, which fails the probe. */
+    /**
+     * Returns the commands to try. On Windows, {@code python3} is usually a stub that opens the Microsoft Store, and
+     * fails the probe.
+     */
     private static List<List<String>> candidates(String named, boolean windows) {
         if (named != null && !named.isEmpty()) {
             return List.of(List.of(named));

@@ -67,10 +67,10 @@ public final class RecordValues {
         } else if (object instanceof Value value) {
             return Value.of(ValueCodec.encode(value));
         }
-        return composite(object);
+        return compositeToValue(object);
     }
 
-    private static Value composite(Object object) {
+    private static Value compositeToValue(Object object) {
         List<Value> items = new ArrayList<>();
         if (object instanceof Optional<?> optional) {
             return toValue(optional.orElse(null));
@@ -102,9 +102,9 @@ public final class RecordValues {
     }
 
     /**
-     * Returns the object of this type that a value stands for.
+     * Converts a value to an object of this type.
      *
-     * @throws IllegalArgumentException if it stands for none; the message says why
+     * @throws IllegalArgumentException if the value does not fit the type; the message says why
      */
     public <T> T fromValue(Value value, Class<T> type) {
         Object object = convert(value, type);
@@ -115,9 +115,9 @@ public final class RecordValues {
     }
 
     private Object convert(Value value, Type wanted) {
-        Class<?> type = raw(wanted);
+        Class<?> type = rawClass(wanted);
         if (type == Optional.class) {
-            return Optional.ofNullable(convert(value, argument(wanted, 0)));
+            return Optional.ofNullable(convert(value, typeArgument(wanted, 0)));
         } else if (value.equals(JsonValues.NULL) && !type.isPrimitive()) {
             return null;
         } else if (type == NodeId.class) {
@@ -127,14 +127,14 @@ public final class RecordValues {
         } else if (type.isEnum() && value instanceof Value.Text) {
             return constant(type, value);
         } else if (type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            return container(JsonValues.items(value), type, wanted);
+            return convertContainer(JsonValues.items(value), type, wanted);
         } else if (value instanceof Value.Rec rec) {
-            return typed(rec, type);
+            return convertTyped(rec, type);
         }
-        return scalar(value, type);
+        return convertScalar(value, type);
     }
 
-    private static Object scalar(Value value, Class<?> type) {
+    private static Object convertScalar(Value value, Class<?> type) {
         if (type == long.class || type == Long.class) {
             return JsonValues.number(value);
         } else if (type == short.class || type == Short.class) {
@@ -155,7 +155,7 @@ public final class RecordValues {
         return JsonValues.string(value);
     }
 
-    private Object container(List<Value> items, Class<?> type, Type wanted) {
+    private Object convertContainer(List<Value> items, Class<?> type, Type wanted) {
         if (type.isArray()) {
             Object array = Array.newInstance(type.getComponentType(), items.size());
             for (int i = 0; i < items.size(); i++) {
@@ -166,18 +166,18 @@ public final class RecordValues {
             Map<Object, Object> map = SortedMap.class.isAssignableFrom(type) ? new TreeMap<>() : new LinkedHashMap<>();
             for (Value pair : items) {
                 List<Value> both = JsonValues.items(pair);
-                map.put(convert(both.get(0), argument(wanted, 0)), convert(both.get(1), argument(wanted, 1)));
+                map.put(convert(both.get(0), typeArgument(wanted, 0)), convert(both.get(1), typeArgument(wanted, 1)));
             }
             return map;
         }
         Collection<Object> all = SortedSet.class.isAssignableFrom(type)
                 ? new TreeSet<>()
                 : type.isAssignableFrom(ArrayList.class) ? new ArrayList<>() : new LinkedHashSet<>();
-        items.forEach(item -> all.add(convert(item, argument(wanted, 0))));
+        items.forEach(item -> all.add(convert(item, typeArgument(wanted, 0))));
         return all;
     }
 
-    private Object typed(Value.Rec rec, Class<?> wanted) {
+    private Object convertTyped(Value.Rec rec, Class<?> wanted) {
         List<Class<?>> found = known.getOrDefault(rec.name(), List.of()).stream()
                 .filter(wanted::isAssignableFrom)
                 .toList();
@@ -218,16 +218,16 @@ public final class RecordValues {
                 KernelFailure.brief(name + " is none of " + List.of(type.getEnumConstants())));
     }
 
-    private static Class<?> raw(Type type) {
+    private static Class<?> rawClass(Type type) {
         if (type instanceof WildcardType wildcard) {
-            return raw(wildcard.getUpperBounds()[0]);
+            return rawClass(wildcard.getUpperBounds()[0]);
         } else if (type instanceof ParameterizedType generic) {
             return (Class<?>) generic.getRawType();
         }
         return type instanceof Class<?> plain ? plain : Object.class;
     }
 
-    private static Type argument(Type type, int index) {
+    private static Type typeArgument(Type type, int index) {
         return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 }

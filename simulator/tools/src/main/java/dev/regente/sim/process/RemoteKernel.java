@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Stands for a kernel in a process. It asks the process only when it must: the kernel there is created and restored
- * just before an event, and a saved state is kept until the next one.
+ * A proxy for a kernel that runs in an external process. To save round trips, the remote kernel is created and restored
+ * lazily, just before it handles an event, and its saved state is cached until the next event.
  */
 final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;
@@ -32,7 +32,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         try {
             synchronized (connect()) {
                 if (stale) {
-                    checked(connection.request(request("restore").with("state", state)));
+                    requireNoError(connection.request(request("restore").with("state", state)));
                 }
                 stale = false;
                 state = null;
@@ -43,7 +43,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         }
     }
 
-    /** Applies the effects of all replies. After one that the host refuses, the others are void. */
+    /**
+     * Sends an event and applies the effects of all replies. If the host rejects an effect, the remaining ones are
+     * skipped.
+     */
     private void handle(Value.Rec event, Host<JsonMessage> host) {
         RuntimeException refused = null;
         Value.Rec reply = connection.request(event);
@@ -51,8 +54,8 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             long answer = 0;
             List<Value> effects = Connection.effects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
-                if (i < effects.size() - 1 && Connection.isQuestion(effects.get(i))) {
-                    throw connection.end(
+                if (i < effects.size() - 1 && Connection.needsAnswer(effects.get(i))) {
+                    throw connection.abort(
                             "sent more effects after choose or persist, which must be the last effect of a reply");
                 }
                 try {
@@ -63,7 +66,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
                     refused = e;
                 }
             }
-            if (!Connection.asks(reply)) {
+            if (!Connection.awaitsAnswer(reply)) {
                 break;
             }
             reply = connection.answer(answer);
@@ -71,16 +74,16 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         if (refused != null) {
             throw refused;
         }
-        checked(reply);
+        requireNoError(reply);
     }
 
     @Override
     public Value save() {
         if (state == null) {
             synchronized (connect()) {
-                Value.Rec reply = checked(connection.request(request("save")));
+                Value.Rec reply = requireNoError(connection.request(request("save")));
                 if (!reply.has("state")) {
-                    throw connection.end("answers save without a state");
+                    throw connection.abort("answers save without a state");
                 }
                 state = reply.get("state");
             }
@@ -99,7 +102,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         state = saved;
     }
 
-    /** Returns the kernel's process. Creates the kernel there at first, and again if the process has ended and the state is known. */
+    /**
+     * Returns the connection to the kernel's process. Creates the remote kernel on first use, and again after the
+     * process has exited, provided that the kernel's state is cached.
+     */
     private Connection connect() {
         if (connection != null && (connection.ended() == null || state == null)) {
             return connection;
@@ -107,7 +113,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         Connection next = program.connection();
         synchronized (next) {
             number = next.newKernel(this);
-            checked(next.request(request("create").with("setting", Requests.setting(setting))));
+            requireNoError(next.request(request("create").with("setting", Requests.setting(setting))));
         }
         connection = next;
         stale = state != null;
@@ -118,7 +124,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         return Connection.request(type).with("kernel", number);
     }
 
-    private static Value.Rec checked(Value.Rec reply) {
+    private static Value.Rec requireNoError(Value.Rec reply) {
         if (reply.has("error")) {
             throw new KernelFailure(Connection.error(reply));
         }

@@ -6,7 +6,7 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Writes settings and events as the kernel protocol has them. */
+/** Converts a kernel's settings and events to the requests of the JSON kernel protocol. */
 final class Requests {
     private Requests() {}
 
@@ -53,7 +53,7 @@ final class Requests {
                 .with("identity", started.identity());
     }
 
-    /** Names an event for the author of a kernel. */
+    /** Describes an event for an error message. */
     static String describe(Event<JsonMessage> event) {
         if (event instanceof Event.Received<JsonMessage> received) {
             return received.message() + " from " + received.from();

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  *
  * @param event the number of the event
  * @param label the label of the choice; empty for the first choice of the event
- * @param value the distance from the smallest allowed value
+ * @param value the new value, as an offset from the smallest allowed value
  */
 public record Branch(long event, String label, long value) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,15})=(?:([^:]+):)?([0-9]{1,18})");
@@ -37,7 +37,7 @@ public record Branch(long event, String label, long value) {
     }
 
     /** A choice, its event, and its index in the recording. */
-    private record Made(long event, int place, String label, long offset) {
+    private record RecordedChoice(long event, int place, String label, long offset) {
         @Override
         public String toString() {
             return label + "=" + offset;
@@ -51,7 +51,7 @@ public record Branch(long event, String label, long value) {
      * @throws IllegalArgumentException if there is no such choice or value; the message lists those that exist
      */
     public ScenarioRun.Outcome of(Scenario scenario, Choices.Recording recording, long seed) {
-        Made choice = find(scenario, recording);
+        RecordedChoice choice = find(scenario, recording);
         Choices.Recording changed = recording.prefix(choice.place());
         changed.add(changed.label(choice.label()), value);
         Choices choices = Choices.prefix(changed, changed.size(), seed);
@@ -63,13 +63,13 @@ public record Branch(long event, String label, long value) {
         return outcome;
     }
 
-    private Made find(Scenario scenario, Choices.Recording recording) {
+    private RecordedChoice find(Scenario scenario, Choices.Recording recording) {
         Stepper run = new Stepper(scenario, Choices.replay(recording));
-        List<Made> here = new ArrayList<>();
-        List<Made> near = new ArrayList<>();
+        List<RecordedChoice> here = new ArrayList<>();
+        List<RecordedChoice> near = new ArrayList<>();
         String line = "";
         while (run.step() && run.last().index() <= event + 1_000) {
-            List<Made> made = choicesOfEvent(run);
+            List<RecordedChoice> made = choicesOfEvent(run);
             long index = run.last().index();
             if (index == event) {
                 here = made;
@@ -88,7 +88,7 @@ public record Branch(long event, String label, long value) {
             throw new IllegalArgumentException("there is no event " + event + "; the run ends with event "
                     + run.last().index());
         }
-        for (Made each : here) {
+        for (RecordedChoice each : here) {
             if (label.isEmpty() || each.label().equals(label)) {
                 return each;
             }
@@ -100,17 +100,17 @@ public record Branch(long event, String label, long value) {
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 
-    private static List<Made> choicesOfEvent(Stepper run) {
+    private static List<RecordedChoice> choicesOfEvent(Stepper run) {
         Choices.Recording all = run.choices().recording();
-        List<Made> made = new ArrayList<>();
+        List<RecordedChoice> made = new ArrayList<>();
         for (int i = run.choicesBefore(); i < all.size(); i++) {
-            made.add(new Made(run.last().index(), i, all.labels().get(all.labelAt(i)), all.offset(i)));
+            made.add(new RecordedChoice(run.last().index(), i, all.labels().get(all.labelAt(i)), all.offset(i)));
         }
         return made;
     }
 
     /** Returns the choices of the current event, as {@code LABEL=VALUE}. */
     public static List<String> choices(Stepper run) {
-        return choicesOfEvent(run).stream().map(Made::toString).toList();
+        return choicesOfEvent(run).stream().map(RecordedChoice::toString).toList();
     }
 }

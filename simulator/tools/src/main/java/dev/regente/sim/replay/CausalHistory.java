@@ -54,14 +54,14 @@ public final class CausalHistory {
      * @param past events in the causal past
      * @param steps the numbered sentences
      */
-    record Measure(int past, int steps) {}
+    record HistorySize(int past, int steps) {}
 
     /** Returns the size of the history of a violation; without one, that of the whole run. */
-    static Measure measure(ScenarioRun run, Choices choices, Optional<Violation> found) {
+    static HistorySize measure(ScenarioRun run, Choices choices, Optional<Violation> found) {
         CausalHistory history = new CausalHistory(run, choices);
-        return found.map(each -> new Measure(
+        return found.map(each -> new HistorySize(
                         history.causes.pastOf(each.node(), each.detail()).cardinality(),
                         history.story.steps(each.node(), each.detail())))
-                .orElseGet(() -> new Measure(history.causes.size(), history.story.steps(null, "")));
+                .orElseGet(() -> new HistorySize(history.causes.size(), history.story.steps(null, "")));
     }
 }

@@ -17,10 +17,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The message of a failing test: the violation, the faults and an outline of the smallest run with the same violation, the commands
- * that replay both runs, and the details of the election. Saves both runs as files. The system property {@code regente.shrink} limits
- * the time for shrinking; the default is ten seconds. All failures of one JVM together get six times as long, because a tool that
- * shrinks by itself makes a test fail again and again.
+ * Builds the failure message of a simulation test. It contains the violation, the faults and an outline of the smallest
+ * run with the same violation, the commands that replay the original and the shrunk run, and the details of the
+ * election. Both runs are saved as files.
+ *
+ * <p>The system property {@code regente.shrink} limits the time spent on shrinking; the default is ten seconds. All
+ * failures in one JVM share a budget of six times that, because a property-testing tool that does its own shrinking
+ * makes a test fail many times.
  */
 public final class FailureText {
 
@@ -91,7 +94,7 @@ public final class FailureText {
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
         smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
                 + result.after().brief()));
-        show(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
+        addOutline(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
         replay.apply(path).forEach(command -> lines.add("replay it: " + command));
         if (smaller.isPresent()) {
             RunFiles.save(smaller.get().shrunk(), sibling("-shrunk.run"));
@@ -128,7 +131,7 @@ public final class FailureText {
     }
 
     /** Adds the faults and the outline of a run, and writes its page. */
-    private void show(RunFile file, List<String> lines) throws IOException {
+    private void addOutline(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
         FailureOutline outline = new FailureOutline();
         ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Runs scenarios in tests. If one fails, saves the run as {@code target/regente-failures/*.run}, and the smallest run
- * that fails in the same way next to it: a test tool need not shrink by itself. {@link FailureText} is the message of
- * the error.
+ * Runs scenarios in tests. A failing run is saved as {@code target/regente-failures/*.run}, together with the smallest
+ * run that fails in the same way, so the test framework does not need to shrink it. {@link FailureText} builds the
+ * error message.
  */
 public final class GeneratedRun {
     /** The directory for failing runs, relative to the working directory. */

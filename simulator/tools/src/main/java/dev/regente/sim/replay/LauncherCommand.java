@@ -7,9 +7,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Formats commands of the launcher, to be copied from the screen into a shell. A command has the path of the launcher
- * from the working directory, and the class path of the user's own classes, because users often set {@code
- * REGENTE_CLASSPATH} for a single command only.
+ * Formats {@code regente} commands that the user can copy from the screen into a shell. A command includes the path of
+ * the launcher script, and the class path of the user's own classes, because users often set {@code REGENTE_CLASSPATH}
+ * for a single command only.
  */
 public final class LauncherCommand {
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
@@ -36,9 +36,12 @@ public final class LauncherCommand {
         return quoted(File.separatorChar == '\\', word);
     }
 
-    /** Returns {@code near} if the launcher is in the working directory, or unknown as in tests; else its path. */
-    private static String launcher(String file, String near) {
-        return file == null || Path.of("").toAbsolutePath().equals(Path.of(file).getParent()) ? near : file;
+    /**
+     * Returns {@code relativePath} if the launcher is in the working directory or its location is unknown, as in tests.
+     * Otherwise returns the launcher's full path.
+     */
+    private static String launcher(String file, String relativePath) {
+        return file == null || Path.of("").toAbsolutePath().equals(Path.of(file).getParent()) ? relativePath : file;
     }
 
     static String write(boolean windows, String launcher, String classes, String... words) {

@@ -33,8 +33,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds a small run that violates the same property, by delta debugging: nodes, faults, settings and unusual choices
- * are left out as long as the rest still fails. Not thread-safe; use a new one for each run.
+ * Reduces a failing run to a small one that violates the same property, by delta debugging: nodes, faults, settings and
+ * random choices are removed or simplified as long as the run still fails. Not thread-safe; use a new instance for each
+ * run.
  */
 public final class Shrinker {
     /** Number of random runs to try after each removal, because the old choices seldom fail in the new scenario. */
@@ -42,7 +43,10 @@ public final class Shrinker {
     /** Number of random runs of the same scenario to try, to find one with fewer events. */
     private static final int MANY_RANDOM_TRIES = 60;
 
-    /** Number of faults (up to twice as many) at whose times the shrinker tries to start the run with a leader. */
+    /**
+     * The approximate number of fault times at which the shrinker tries to start the run with a leader already elected.
+     * Rounding may double it.
+     */
     private static final int START_POINTS = 12;
 
     private static final long EXTRA_NANOS = 2_000_000_000L;
@@ -55,22 +59,28 @@ public final class Shrinker {
     private String property;
     private BooleanSupplier mayContinue = () -> true;
     private Consumer<Progress> listener = progress -> {};
-    /** Whether the run violates the property only outside the assumptions, so that findings count as violations. */
+    /**
+     * Whether findings count as failures. A finding is a violation that occurred outside the algorithm's assumptions.
+     */
     private boolean acceptsFindings;
 
     private String outside;
-    private Broken best;
+    private FailingRun best;
     /** A cache of the numbers of unusual settings, by scenario without faults and expectations. */
-    private final Map<Scenario, Integer> unusualSettings = new HashMap<>(); // never iterated: its order is undefined
+    private final Map<Scenario, Integer> nonDefaultSettingCounts =
+            new HashMap<>(); // never iterated: its order is undefined
 
-    /** Tried scenarios with their seeds, never tried again: a run not smaller than the best one never will be. */
+    /**
+     * The scenarios and seeds that were already tried. They are not retried, because the best run only gets smaller.
+     */
     private final Set<List<Object>> tried = new HashSet<>(); // never iterated: its order is undefined
 
     private long tries;
     private boolean stopped;
 
     /** A violating run: its choices by stream, the time of the violation, and whether only the run's end shows it. */
-    private record Broken(Scenario scenario, Map<String, List<Long>> choices, Size size, long atNanos, boolean atEnd) {}
+    private record FailingRun(
+            Scenario scenario, Map<String, List<Long>> choices, Size size, long atNanos, boolean atEnd) {}
 
     /** Creates a shrinker for a run, with the system of its scenario. */
     public Shrinker(RunFile file) {
@@ -128,7 +138,7 @@ public final class Shrinker {
         property = broken(property, first);
         acceptsFindings =
                 first.violations().stream().noneMatch(each -> each.property().equals(property));
-        outside = found(first).map(Shrinker::outside).orElse(null);
+        outside = findViolation(first).map(Shrinker::brokenAssumption).orElse(null);
         best = runIfBroken(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
                 .orElseThrow(() -> new IllegalArgumentException("in this run " + property
                         + " is broken only after another property: " + String.join(", ", broken(first))));
@@ -136,25 +146,27 @@ public final class Shrinker {
         Size last;
         do {
             last = best.size();
-            round();
+            shrinkOnce();
         } while (best.size().compareTo(last) < 0);
         RunFile shrunk = best.size().equals(before) ? file : bestRun();
         return new Result(shrunk, property, before, best.size(), tries, !stopped);
     }
 
-    private void round() {
+    private void shrinkOnce() {
         attempt(best.scenario().until(Math.max(1, best.atNanos())), allChoices(best.choices()));
         attempt(() -> best.scenario().with(Expect.NOTHING));
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
-        Collections.reverse(highestFirst); // the end is left out first: keep the highest nodes, which mostly lead
+        Collections.reverse(
+                highestFirst); // The end of the list is removed first, which keeps the highest nodes, the usual
+                               // leaders.
         DeltaDebugging.minimize(
                 highestFirst, nodes -> attempt(() -> SimplerScenario.withNodes(best.scenario(), nodes)));
-        fixRandomFaults();
+        makeRandomFaultsExplicit();
         startWithLeader();
         DeltaDebugging.minimize(
                 best.scenario().faults(),
                 faults -> attempt(() -> best.scenario().withFaults(faults)));
-        DeltaDebugging.minimize(SimplerScenario.SETTINGS, unusual -> attempt(() -> simplerBut(unusual)));
+        DeltaDebugging.minimize(SimplerScenario.SETTINGS, unusual -> attempt(() -> simplifySettingsExcept(unusual)));
         attempt(best::scenario, MANY_RANDOM_TRIES);
         for (long part = 1; part <= 64; part *= 2) {
             long by = firstFaultNanos() / part / 1_000_000 * 1_000_000;
@@ -169,7 +181,7 @@ public final class Shrinker {
         });
     }
 
-    private Scenario simplerBut(List<String> unusual) {
+    private Scenario simplifySettingsExcept(List<String> unusual) {
         List<String> simple = new ArrayList<>(SimplerScenario.SETTINGS);
         simple.removeAll(unusual);
         return SimplerScenario.with(best.scenario(), simple);
@@ -184,7 +196,7 @@ public final class Shrinker {
     }
 
     /** Replaces random faults by explicit ones at the times at which they happened. */
-    private void fixRandomFaults() {
+    private void makeRandomFaultsExplicit() {
         List<Fault> faults = new ArrayList<>(best.scenario().faults());
         if (faults.removeIf(Fault.Every.class::isInstance)) {
             faults.addAll(new ScenarioRun(system, best.scenario()).randomFaults(allChoices(best.choices())));
@@ -251,7 +263,7 @@ public final class Shrinker {
             return false;
         }
         tries++;
-        Optional<Broken> smaller;
+        Optional<FailingRun> smaller;
         try {
             smaller = runIfBroken(scenario, choices, 2 * best.size().events() + 1_000)
                     .filter(each -> each.size().compareTo(best.size()) < 0);
@@ -263,10 +275,10 @@ public final class Shrinker {
         return smaller.isPresent();
     }
 
-    private Optional<Broken> runIfBroken(Scenario scenario, Choices choices, long mostEvents) {
+    private Optional<FailingRun> runIfBroken(Scenario scenario, Choices choices, long mostEvents) {
         ScenarioRun run = new ScenarioRun(system, scenario);
         ScenarioRun.Outcome outcome = run.run(choices, List.of(), mostEvents);
-        Optional<Violation> found = found(outcome);
+        Optional<Violation> found = findViolation(outcome);
         boolean unmet = outcome.violations().isEmpty()
                 && outcome.expectations().stream()
                         .anyMatch(each -> !each.held() && each.text().equals(property));
@@ -276,14 +288,14 @@ public final class Shrinker {
             return Optional.empty();
         }
         Map<String, List<Long>> made = byStream(outcome.choices().recording());
-        CausalHistory.Measure story = CausalHistory.measure(run, allChoices(made), found);
+        CausalHistory.HistorySize story = CausalHistory.measure(run, allChoices(made), found);
         int faults = scenario.faults().stream()
-                .mapToInt(fault -> fault instanceof Fault.Every ? Size.BY_CHANCE : 1)
+                .mapToInt(fault -> fault instanceof Fault.Every ? Size.RANDOM_FAULT_WEIGHT : 1)
                 .sum();
         Size size = new Size(
                 scenario.cluster().ids().size(),
                 faults,
-                unusualSettings.computeIfAbsent(
+                nonDefaultSettingCounts.computeIfAbsent(
                         scenario.with(Expect.NOTHING).withFaults(List.of()).until(1), SimplerScenario::unusualSettings),
                 story.steps(),
                 unusual(made).size(),
@@ -291,7 +303,7 @@ public final class Shrinker {
                 story.past(),
                 scenario.untilNanos());
         long atNanos = found.map(Violation::atNanos).orElse(scenario.untilNanos());
-        return Optional.of(new Broken(scenario, made, size, atNanos, found.isEmpty()));
+        return Optional.of(new FailingRun(scenario, made, size, atNanos, found.isEmpty()));
     }
 
     private RunFile bestRun() {
@@ -390,7 +402,7 @@ public final class Shrinker {
     }
 
     /** Returns the violation of the property, or a finding outside the same assumption as in the original run. */
-    private Optional<Violation> found(ScenarioRun.Outcome outcome) {
+    private Optional<Violation> findViolation(ScenarioRun.Outcome outcome) {
         if (!outcome.violations().isEmpty()
                 && outcome.violations().get(0).property().equals(property)) {
             return Optional.of(outcome.violations().get(0));
@@ -398,11 +410,11 @@ public final class Shrinker {
         return outcome.findings().stream()
                 .filter(each -> acceptsFindings
                         && each.property().equals(property)
-                        && (outside == null || outside.equals(outside(each))))
+                        && (outside == null || outside.equals(brokenAssumption(each))))
                 .findFirst();
     }
 
-    private static String outside(Violation finding) {
+    private static String brokenAssumption(Violation finding) {
         Matcher named = OUTSIDE.matcher(finding.toString());
         return named.find() ? named.group(1) : "";
     }

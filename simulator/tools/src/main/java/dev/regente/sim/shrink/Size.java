@@ -4,7 +4,8 @@ import java.util.Comparator;
 import java.util.Locale;
 
 /**
- * The size of a failing run. The first number that differs decides a comparison; {@code past} does not count.
+ * The size of a failing run, which the shrinker minimizes. Sizes are compared component by component, in order; {@code
+ * past} is ignored.
  *
  * @param nodes in the cluster
  * @param faults in the scenario; a random one counts as a thousand
@@ -18,7 +19,7 @@ import java.util.Locale;
 public record Size(int nodes, int faults, int settings, int steps, int unusual, long events, int past, long untilNanos)
         implements Comparable<Size> {
     /** The weight of a random fault. */
-    public static final int BY_CHANCE = 1_000;
+    public static final int RANDOM_FAULT_WEIGHT = 1_000;
 
     private static final Comparator<Size> ORDER = Comparator.comparingInt(Size::nodes)
             .thenComparingInt(Size::faults)
@@ -35,12 +36,12 @@ public record Size(int nodes, int faults, int settings, int steps, int unusual, 
 
     @Override
     public String toString() {
-        int chance = faults / BY_CHANCE;
+        int chance = faults / RANDOM_FAULT_WEIGHT;
         return String.format(
                 Locale.ROOT,
                 "%s, %s%s, %s, %s of %d events of which %d led to it, %.3f s",
                 count(nodes, "node"),
-                count(faults % BY_CHANCE, "fault"),
+                count(faults % RANDOM_FAULT_WEIGHT, "fault"),
                 chance == 0 ? "" : " and " + chance + " by chance",
                 count(unusual, "unusual choice"),
                 count(steps, "step"),
@@ -51,7 +52,8 @@ public record Size(int nodes, int faults, int settings, int steps, int unusual, 
 
     /** Returns only the nodes and the faults. */
     public String brief() {
-        return count(nodes, "node") + ", " + count(faults % BY_CHANCE + faults / BY_CHANCE, "fault");
+        return count(nodes, "node") + ", "
+                + count(faults % RANDOM_FAULT_WEIGHT + faults / RANDOM_FAULT_WEIGHT, "fault");
     }
 
     private static String count(int number, String what) {

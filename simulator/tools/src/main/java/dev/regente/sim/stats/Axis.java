@@ -11,12 +11,13 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /**
- * The values of a sweep's axis as numbers in one unit, or as names side by side.
+ * Maps the values of one sweep axis to positions on a chart. Values with a common unit become numbers in that unit;
+ * other values are treated as categories and numbered from 1.
  *
  * @param name the key of the setting
  * @param unit the unit of all values; {@code NONE} for names
- * @param places the number of each value
- * @param names the names of the numbers 1, 2, ...; empty if the values are numbers
+ * @param places the position of each value
+ * @param names the categories at the positions 1, 2, ...; empty if the values are numbers
  */
 public record Axis(String name, Unit unit, Map<String, Double> places, List<String> names) {
     private static final Pattern CAPITAL = Pattern.compile("(?<=[a-z])[A-Z]");
@@ -44,13 +45,13 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
             this.read = read;
         }
 
-        /** The end of the name of a column in this unit. */
+        /** Returns the suffix of a column name in this unit, such as {@code Millis}. */
         public String suffix() {
             return suffix;
         }
     }
 
-    /** Finds the common unit of the values, or takes them for names. */
+    /** Creates an axis in the common unit of the values, or a categorical axis if they have none. */
     public static Axis of(String name, Collection<String> values) {
         for (Unit unit : Unit.values()) {
             try {

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import java.util.stream.DoubleStream;
 
 /**
- * A chart of lines, and of points with intervals, as SVG. It is made for a column of a paper, 84 mm wide, where its
- * letters have eight points. Its series can be told apart without colours. Needs no fonts and no display.
+ * An SVG chart of lines, and of points with confidence intervals. It is sized for an 84 mm column of a paper, where its
+ * text is 8 pt. Series can be told apart without colour. Rendering needs no fonts and no display.
  */
 public final class Chart {
     private static final int WIDTH = 480;
@@ -17,8 +17,8 @@ public final class Chart {
     private static final int LINE = 20;
     private static final int GAP = 8;
     /** The length of a series' line in the legend. */
-    private static final int SAMPLE = 36;
-    /** The most width of the points of all series at one place of the x axis. */
+    private static final int LEGEND_LINE_LENGTH = 36;
+    /** The maximum width over which points of different series with the same x value are spread. */
     private static final double SPREAD = 32;
 
     // distinguishable for the colour-blind (Okabe and Ito)
@@ -119,7 +119,7 @@ public final class Chart {
         Svg svg = new Svg();
         double top = title.isEmpty() ? GAP : LINE + GAP;
         double bottom = top + PLOT_HEIGHT;
-        Scale y = Scale.of(range(this::heights), logarithmicY, bottom, top);
+        Scale y = Scale.of(range(this::yValues), logarithmicY, bottom, top);
         double labels = y.ticks().stream()
                 .mapToDouble(tick -> Svg.width(Numbers.plain(tick)))
                 .max()
@@ -140,17 +140,17 @@ public final class Chart {
         }
         svg.line("#000", left, top, left, bottom);
         svg.line("#000", left, bottom, right, bottom);
-        double below = bottom + LINE + (classes.isEmpty() ? 0 : nameClasses(x, bottom, svg)) + LINE;
+        double below = bottom + LINE + (classes.isEmpty() ? 0 : drawCategoryLabels(x, bottom, svg)) + LINE;
         svg.text("middle", (left + right) / 2, below, 0, right - left, xLabel);
         svg.text("middle", Svg.LETTER, (top + bottom) / 2, -90, PLOT_HEIGHT, yLabel);
         if (!title.isEmpty()) {
             svg.text("middle", WIDTH / 2.0, LINE - 2, 0, WIDTH - GAP, title);
         }
-        double apart = apart(x);
+        double apart = seriesOffset(x);
         for (int i = 0; i < series.size(); i++) {
             draw(i, x, y, (i - (series.size() - 1) / 2.0) * apart, svg);
         }
-        return svg.picture(WIDTH, legend(below, svg) + GAP, "Regente" + (program == null ? "" : " " + program));
+        return svg.picture(WIDTH, drawLegend(below, svg) + GAP, "Regente" + (program == null ? "" : " " + program));
     }
 
     private DoubleSummaryStatistics range(Function<Point, DoubleStream> numbers) {
@@ -160,14 +160,20 @@ public final class Chart {
                 .summaryStatistics();
     }
 
-    /** The numbers of a point on the y axis: its own and the ends of its interval. A logarithmic axis has none below 0. */
-    private DoubleStream heights(Point point) {
+    /**
+     * Returns the y values that the axis must cover for a point: its own and the ends of its interval. On a logarithmic
+     * axis, a lower end that is not positive is left out.
+     */
+    private DoubleStream yValues(Point point) {
         double low = logarithmicY && point.y <= point.halfWidth ? point.y : point.y - point.halfWidth;
         return DoubleStream.of(point.y, low, point.y + point.halfWidth);
     }
 
-    /** The distance between points of different series at one place, so that none hides another; 0 beside lines. */
-    private double apart(Scale x) {
+    /**
+     * Returns the horizontal offset between points of different series with the same x value, so that none hides
+     * another. Returns 0 if the chart has a plain line.
+     */
+    private double seriesOffset(Scale x) {
         if (!series.stream().allMatch(Series::marked)) {
             return 0;
         }
@@ -231,40 +237,40 @@ public final class Chart {
                 .formatted(colour(number), number < DASHES.length ? "1.6" : "3.2", DASHES[number % DASHES.length]);
     }
 
-    /** Writes the names of the classes, aslant if they are long; returns the height that they need beyond a line. */
-    private double nameClasses(Scale x, double bottom, Svg svg) {
+    /** Draws the category labels, rotated if they are long, and returns the extra height that they need. */
+    private double drawCategoryLabels(Scale x, double bottom, Svg svg) {
         double longest = classes.stream().mapToDouble(Svg::width).max().orElse(0);
-        boolean aslant = longest > x.place(2) - x.place(1) - GAP;
+        boolean rotated = longest > x.place(2) - x.place(1) - GAP;
         for (int i = 0; i < classes.size(); i++) {
-            if (aslant) {
+            if (rotated) {
                 svg.text("end", x.place(i + 1) + 4, bottom + 14, -50, WIDTH, classes.get(i));
             } else {
                 svg.text("middle", x.place(i + 1), bottom + LINE, 0, WIDTH, classes.get(i));
             }
         }
-        return aslant ? 0.77 * longest : 0;
+        return rotated ? 0.77 * longest : 0;
     }
 
     /** Writes the names of the series in columns, unless there is one series; returns the lower end of the picture. */
-    private double legend(double below, Svg svg) {
+    private double drawLegend(double below, Svg svg) {
         if (series.size() == 1) {
             return below;
         }
         double longest =
                 series.stream().mapToDouble(each -> Svg.width(each.name)).max().orElse(0);
-        int columns = (int) Math.max(1, (WIDTH - GAP) / (SAMPLE + longest + 3 * GAP));
+        int columns = (int) Math.max(1, (WIDTH - GAP) / (LEGEND_LINE_LENGTH + longest + 3 * GAP));
         int rows = (series.size() + columns - 1) / columns;
         for (int i = 0; i < series.size(); i++) {
             int column = i / rows;
             double left = GAP + column * (double) (WIDTH - GAP) / columns;
             double middle = below + GAP + (i % rows + 1) * LINE - 5;
             if (series.get(i).joined) {
-                svg.path("M" + Svg.place(left, middle) + "h" + SAMPLE, lineStyle(i));
+                svg.path("M" + Svg.place(left, middle) + "h" + LEGEND_LINE_LENGTH, lineStyle(i));
             }
             if (series.get(i).marked) {
-                svg.path("M" + Svg.place(left + SAMPLE / 2.0, middle) + marker(i), markerStyle(i));
+                svg.path("M" + Svg.place(left + LEGEND_LINE_LENGTH / 2.0, middle) + marker(i), markerStyle(i));
             }
-            double start = left + SAMPLE + GAP;
+            double start = left + LEGEND_LINE_LENGTH + GAP;
             svg.text("start", start, middle + 5, 0, WIDTH - GAP - start, series.get(i).name);
         }
         return below + GAP + rows * LINE;

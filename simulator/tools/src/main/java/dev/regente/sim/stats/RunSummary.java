@@ -57,7 +57,7 @@ public final class RunSummary {
                     : sample.meanInterval();
         }
 
-        /** One run says nothing about how much others differ, except for a share. */
+        /** Returns whether there are enough runs for a confidence interval: one for a proportion, otherwise two. */
         boolean hasInterval() {
             return sample.size() > (isShare ? 0 : 1);
         }

@@ -5,7 +5,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 
 /**
- * Maps the numbers of an axis to places on a chart.
+ * Maps the values of a chart axis to pixel positions between {@code from} and {@code to}.
  *
  * @param low the number at {@code from}
  * @param high the number at {@code to}
@@ -13,7 +13,7 @@ import java.util.List;
  */
 record Scale(double low, double high, boolean logarithmic, List<Double> ticks, double from, double to) {
     private static final int[] ROUND = {1, 2, 5, 10};
-    private static final int MOST_TICKS = 6;
+    private static final int MAX_TICKS = 6;
 
     /** Creates a scale with round ends that contains these numbers. */
     static Scale of(DoubleSummaryStatistics numbers, boolean logarithmic, double from, double to) {
@@ -22,10 +22,10 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
                 : linear(numbers.getMin(), numbers.getMax(), from, to);
     }
 
-    private static Scale linear(double least, double most, double from, double to) {
-        double low = least > 0 && least < 0.4 * most ? 0 : least;
-        double high = most > low ? most : low + Math.max(1, Math.abs(low) / 10);
-        double step = roundUp((high - low) / (MOST_TICKS - 1));
+    private static Scale linear(double min, double max, double from, double to) {
+        double low = min > 0 && min < 0.4 * max ? 0 : min;
+        double high = max > low ? max : low + Math.max(1, Math.abs(low) / 10);
+        double step = roundUp((high - low) / (MAX_TICKS - 1));
         long first = (long) Math.floor(low / step + 1e-9);
         long last = (long) Math.ceil(high / step - 1e-9);
         List<Double> ticks = new ArrayList<>();
@@ -35,17 +35,17 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
         return new Scale(first * step, last * step, false, ticks, from, to);
     }
 
-    private static Scale logarithmic(double least, double most, double from, double to) {
-        if (least <= 0) {
+    private static Scale logarithmic(double min, double max, double from, double to) {
+        if (min <= 0) {
             throw new IllegalArgumentException(
-                    "a logarithmic axis needs numbers above 0, not " + Numbers.plain(least) + "; see --log");
+                    "a logarithmic axis needs numbers above 0, not " + Numbers.plain(min) + "; see --log");
         }
         List<Double> all = new ArrayList<>();
-        all.add(1 / roundUp(1 / least));
-        while (all.get(all.size() - 1) < most * (1 - 1e-9) || all.size() < 2) {
+        all.add(1 / roundUp(1 / min));
+        while (all.get(all.size() - 1) < max * (1 - 1e-9) || all.size() < 2) {
             all.add(roundUp(all.get(all.size() - 1) * 1.01));
         }
-        List<Double> ticks = all.size() <= MOST_TICKS + 1
+        List<Double> ticks = all.size() <= MAX_TICKS + 1
                 ? all
                 : all.stream().filter(Scale::isPowerOfTen).toList();
         return new Scale(all.get(0), all.get(all.size() - 1), true, ticks, from, to);
@@ -67,7 +67,7 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
         return Math.abs(power - Math.rint(power)) < 1e-6;
     }
 
-    /** Returns the place of a number; one outside the scale is at its end. */
+    /** Returns the pixel position of a value. Values outside the scale are clamped to its ends. */
     double place(double number) {
         double inside = Math.min(high, Math.max(low, number));
         double share = logarithmic ? Math.log(inside / low) / Math.log(high / low) : (inside - low) / (high - low);

@@ -5,7 +5,7 @@ import java.math.RoundingMode;
 
 /** Writes the elements of an SVG picture. Lengths are in pixels, with one decimal. */
 final class Svg {
-    /** The size of letters. */
+    /** The font size. */
     static final int LETTER = 16;
 
     private static final String NARROW = " !'(),./:;I[]fijlrt|-";
@@ -37,12 +37,14 @@ final class Svg {
      * Adds a text.
      *
      * @param anchor which part of the text is at this place: start, middle or end
-     * @param degrees how far it is turned to the right
-     * @param most the most width; the letters of a longer text become narrower
+     * @param degrees the clockwise rotation
+     * @param maxWidth the maximum width; longer text is compressed to fit
      */
-    void text(String anchor, double x, double y, int degrees, double most, String text) {
+    void text(String anchor, double x, double y, int degrees, double maxWidth, String text) {
         String turn = degrees == 0 ? "" : " rotate(" + degrees + ")";
-        String fit = width(text) <= most ? "" : " lengthAdjust=\"spacingAndGlyphs\" textLength=\"" + number(most) + '"';
+        String fit = width(text) <= maxWidth
+                ? ""
+                : " lengthAdjust=\"spacingAndGlyphs\" textLength=\"" + number(maxWidth) + '"';
         out.append("<text text-anchor=\"%s\" transform=\"translate(%s)%s\"%s>%s</text>\n"
                 .formatted(anchor, place(x, y), turn, fit, escaped(text)));
     }

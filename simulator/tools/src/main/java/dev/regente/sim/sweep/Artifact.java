@@ -21,8 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A folder with all that others need to check and to repeat a sweep, as committees for artifact evaluation ask for it.
- * The same results give the same bytes, but for {@code environment.txt}.
+ * Writes a folder with everything that others need to check and reproduce a sweep, as artifact evaluation committees
+ * require. Equal results give identical files, except for {@code environment.txt}.
  */
 public final class Artifact {
     private static final String SCENARIO = "scenario.yaml";
@@ -33,7 +33,10 @@ public final class Artifact {
     private static final String README = "README.md";
     private static final String CHECKSUMS = "SHA256SUMS";
     private static final List<String> FILES = List.of(README, SCENARIO, ROWS, TABLE, SUMMARY, ENVIRONMENT);
-    /** The fields of a row that are no results: the version of the program, and the settings as the user wrote them. */
+    /**
+     * The fields of a row that are labels rather than results: the program version, and the settings as the user wrote
+     * them.
+     */
     private static final List<String> LABELS = List.of("regente", "point");
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +44,7 @@ public final class Artifact {
     private Artifact() {}
 
     /**
-     * Writes the files into a new folder, which is complete as soon as it exists.
+     * Writes the artifact into a new folder. The folder appears atomically, once all its files are complete.
      *
      * @throws IllegalArgumentException if the folder exists, or the shards have no scenario
      */
@@ -135,7 +138,7 @@ public final class Artifact {
     /**
      * Compares two artifacts.
      *
-     * @throws IllegalArgumentException if the first folder has none
+     * @throws IllegalArgumentException if the first folder is not an artifact
      */
     public static Comparison compare(Path published, Path repeated) throws IOException {
         for (String file : List.of(SCENARIO, ROWS)) {
@@ -187,7 +190,7 @@ public final class Artifact {
     /**
      * Describes the first difference in the results of a run.
      *
-     * @param labels receives the fields that differ and are no results
+     * @param labels receives the fields that differ but are only labels
      */
     private static Optional<String> difference(String published, String repeated, Set<String> labels)
             throws IOException {

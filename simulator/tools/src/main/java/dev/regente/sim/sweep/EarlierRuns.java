@@ -8,17 +8,20 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reuses the runs of sweeps in the same directory that differ only in their seeds, and are of the same build. */
+/**
+ * Avoids repeating runs by copying results from earlier sweeps in the same directory. A sweep qualifies if it ran on
+ * the same build and differs only in its range of seeds.
+ */
 final class EarlierRuns {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private EarlierRuns() {}
 
-    /** Appends to a shard the rows that it lacks and such a sweep has, under their new numbers. */
+    /** Appends to the shard each missing row that an earlier sweep has, renumbered for this sweep. */
     static void copy(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
         List<Path> others;
         try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
-            // to open its own file a second time would release the lock of this process
+            // Skip this shard's own file: opening it again would release this process's lock on it.
             others = files.filter(each -> each.toString().endsWith(".shard") && !each.endsWith(file.getFileName()))
                     .sorted()
                     .toList();

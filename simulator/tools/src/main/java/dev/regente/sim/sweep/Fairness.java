@@ -7,7 +7,10 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Finds comparisons in which only one algorithm learns of a fault from a closed connection, and so wins unfairly. */
+/**
+ * Detects unfair comparisons, in which one algorithm learns of a fault at once from a closed connection while the other
+ * has to wait for a timeout.
+ */
 public final class Fairness {
 
     private static final Set<Fault.Chaos> CLOSING = EnumSet.of(
@@ -25,7 +28,7 @@ public final class Fairness {
     private Fairness() {}
 
     /** Whether the scenario has a fault that closes connections, and an algorithm that notices it. */
-    public static boolean profits(Scenario scenario) {
+    public static boolean benefitsFromClosedConnections(Scenario scenario) {
         return !waitsForTimeout(scenario)
                 && !scenario.cluster().detector().oracle()
                 && scenario.faults().stream().anyMatch(Fairness::closesConnections);
@@ -40,7 +43,10 @@ public final class Fairness {
                         .isPresent();
     }
 
-    /** Returns the warning for a comparison of a side that profits with one that waits. */
+    /**
+     * Returns the warning for an unfair comparison, given the names of the advantaged side and of the side that waits
+     * for its timeout.
+     */
     public static String warning(String profiting, String waiting) {
         return "only " + profiting + " notices the closed connections of a crash, partition or cut, while " + waiting
                 + " waits for its timeout; for a fair comparison, set silent: true on these faults";

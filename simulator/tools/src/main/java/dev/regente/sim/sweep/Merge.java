@@ -137,13 +137,15 @@ public final class Merge {
         return head.scenario();
     }
 
-    /** The versions of the program, of Java and of the system with which each shard was begun, without repetitions. */
+    /**
+     * Returns the distinct environments (program, Java and operating system versions) in which the shards were started.
+     */
     Set<String> environments() {
         return environments;
     }
 
-    /** Whether a shard was begun by a program with changes that no commit has. */
-    public boolean isOfUncommittedCode() {
+    /** Returns whether any shard was started by a build with uncommitted changes. */
+    public boolean ranOnUncommittedCode() {
         return environments.stream().anyMatch(each -> each.contains("-dirty,"));
     }
 

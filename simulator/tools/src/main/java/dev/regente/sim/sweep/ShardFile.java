@@ -25,9 +25,9 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
- * The results of one shard: a head, then a row for each run in the order in which the runs ended, each line followed by
- * a tab and its checksum. The file is only appended to: a killed process leaves complete rows and at most one partial
- * row, which the next process truncates before it continues. Thread-safe.
+ * The results file of one shard: a header line, then one row per run in order of completion. Each line ends with a tab
+ * and its checksum. The file is append-only, so a killed process leaves complete rows and at most one partial row,
+ * which the next process truncates before it resumes. Thread-safe.
  */
 final class ShardFile implements AutoCloseable {
     private static final String FORMAT = "regente-sweep 1";
@@ -158,7 +158,7 @@ final class ShardFile implements AutoCloseable {
         return done;
     }
 
-    /** Appends a row, which is safe from then on if the process is killed. */
+    /** Appends a row. Once this method returns, the row survives a kill of the process. */
     synchronized void append(String json) throws IOException {
         ByteBuffer line = StandardCharsets.UTF_8.encode(json + '\t' + checksum(json) + '\n');
         while (line.hasRemaining()) {

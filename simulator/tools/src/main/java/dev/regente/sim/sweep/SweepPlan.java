@@ -70,10 +70,10 @@ public final class SweepPlan {
         }
         this.digest = digestOf(base.digest() + this.sweep + (own.isEmpty() ? "" : own));
         this.gridDigest = digestOf(base.with(Sweep.NONE).digest() + this.sweep.axes() + own);
-        this.program = ProgramCode.checksum(scenario(0));
+        this.program = CodeChecksum.checksum(scenario(0));
     }
 
-    /** A comma separates values: {@code 0,5%} is 0 and 5 %. */
+    /** Warns about a probable decimal comma: commas separate values, so {@code 0,5%} means the two values 0 and 5%. */
     private void checkForDecimalCommas(Sweep.Axis axis) {
         List<String> values = axis.values();
         for (int i = 1; i < values.size(); i++) {
@@ -100,7 +100,7 @@ public final class SweepPlan {
                 Scenario scenario = source.scenario(here);
                 warnings.addAll(source.ignored(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
-                if (profiting == null && Fairness.profits(scenario)) {
+                if (profiting == null && Fairness.benefitsFromClosedConnections(scenario)) {
                     profiting = algorithm;
                 } else if (waiting == null && Fairness.waitsForTimeout(scenario)) {
                     waiting = algorithm;
@@ -140,7 +140,10 @@ public final class SweepPlan {
         return ScenarioYaml.write(ScenarioYaml.read("the sweep", text)); // with the full names of its axes
     }
 
-    /** Returns an axis with the content of files, whose points keep the names of the files. */
+    /**
+     * Returns the axis with references to data files replaced by their content. Its points keep the file names as
+     * labels.
+     */
     private Sweep.Axis withFiles(Sweep.Axis axis) {
         Set<String> files =
                 source.files() == null ? Set.of() : source.files().texts().keySet();

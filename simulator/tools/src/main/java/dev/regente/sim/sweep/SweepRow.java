@@ -15,7 +15,7 @@ import java.util.Map;
 
 /** Writes a run as a line of JSON: its point of the grid, and its report, with the lengths of lists. */
 final class SweepRow {
-    // writes fractions itself, because versions of the JDK differ, and merged files must not
+    // Uses Jackson's own double formatting: JDK versions differ in theirs, and merged files must be identical.
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();

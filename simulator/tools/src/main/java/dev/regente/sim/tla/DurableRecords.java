@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Follows the one store of a node. A write is a step of the models when it becomes durable: when the kernel is told so,
- * or at a crash that it survives. A write that a crash loses has never happened.
+ * Tracks which writes to a node's store have become durable. The TLA+ models treat a write as a step at the moment when
+ * it becomes durable: when the kernel is notified, or at a crash that the write survives. A write lost in a crash is
+ * treated as if it never happened.
  */
 final class DurableRecords {
     private final String store;
@@ -30,7 +31,7 @@ final class DurableRecords {
                     .filter(write -> write.ticket() <= durable.ticket())
                     .count();
         } else if (o.kind() == Occurrence.Kind.CRASHED || o.kind() == Occurrence.Kind.STARTED) {
-            count = survivors(world.disk(o.node()).durable(ElectionProgram.PART, store));
+            count = countSurvivingWrites(world.disk(o.node()).durable(ElectionProgram.PART, store));
         }
         List<Value> records =
                 pending.stream().limit(count).map(Occurrence.Written::record).toList();
@@ -41,7 +42,7 @@ final class DurableRecords {
         return records;
     }
 
-    private int survivors(List<Value> disk) {
+    private int countSurvivingWrites(List<Value> disk) {
         Value found = disk.isEmpty() ? null : disk.get(disk.size() - 1);
         if (Objects.equals(found, last)) {
             return 0;

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Names the steps of {@code Election.tla} that the events of the election stand for; {@code ElectionTrace.tla} gives
- * them their meaning. A vote or an acknowledgement is a step when it is sent, and the voter's durable record must show it
- * at that moment.
+ * Translates the events of an election into named steps of {@code Election.tla}; {@code ElectionTrace.tla} defines what
+ * each name means. A vote or an acknowledgement counts as a step when it is sent, and the voter's durable record must
+ * already contain it.
  */
 final class ElectionRecording extends Recording {
     /** The largest term; the model keeps a table of all terms in each state. */
@@ -38,9 +38,15 @@ final class ElectionRecording extends Recording {
 
     private static final class Node {
         final DurableRecords disk = new DurableRecords(TermRecord.STORE);
-        /** The model's number of each boot. They differ after a process that ended before its boot was durable. */
+        /**
+         * Maps the kernel's boot counter to the model's. The two differ after a process crashed before its boot counter
+         * was durable.
+         */
         final Map<Integer, Integer> boots = new TreeMap<>();
-        /** The steps taken since the state changed: to take one again changes nothing. Never iterated. */
+        /**
+         * The steps recorded since the node's state last changed. Repeating one has no effect in the model, so repeats
+         * are dropped. Never iterated.
+         */
         final Set<List<Object>> taken = new HashSet<>();
 
         State state = new State(0, null, 0, null, 0, 0);
@@ -65,13 +71,13 @@ final class ElectionRecording extends Recording {
             node.taken.clear();
             steps.add(List.of("Restart"));
         }
-        List<List<Object>> sent = sends(o, node, world);
+        List<List<Object>> sent = stepsForSentMessages(o, node, world);
         for (Value record : node.disk.advance(o, world)) {
-            stored(o.node(), TermRecord.fromValue(record), sent, steps);
+            addRecordStep(o.node(), TermRecord.fromValue(record), sent, steps);
         }
         if (o.event() != null) {
             Value.Rec leader = ((Value.Rec) world.kernel(o.node(), o.part()).save()).rec("tenure");
-            leads(o, leader, sent, steps);
+            addLeaderSteps(o, leader, sent, steps);
         }
         if (!node.state.equals(before)) {
             node.taken.clear();
@@ -82,8 +88,11 @@ final class ElectionRecording extends Recording {
         }
     }
 
-    /** Adds the step of a durable record, unless it promises nothing new or the answer that is sent with it is that step. */
-    private void stored(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
+    /**
+     * Adds the step for a record that became durable. Adds nothing if the record leaves the state unchanged, or if the
+     * reply sent with it already represents that step.
+     */
+    private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
             throw new OutsideModel("the model has no disks that replace a lost one");
         }
@@ -101,8 +110,8 @@ final class ElectionRecording extends Recording {
         }
     }
 
-    /** Adds the steps of a leader around those of the messages, in the order in which the kernel takes them. */
-    private void leads(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
+    /** Adds the leader's steps and the steps of the sent messages, in the order in which the kernel performs them. */
+    private void addLeaderSteps(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
         Node node = node(o.node());
         long term = leader.num("leadTerm");
         if (term != node.state.lt() && term > 0) {
@@ -124,7 +133,7 @@ final class ElectionRecording extends Recording {
         node.state = node.state.leading(term, leader.num("token"));
     }
 
-    private List<List<Object>> sends(Occurrence o, Node node, World world) {
+    private List<List<Object>> stepsForSentMessages(Occurrence o, Node node, World world) {
         List<List<Object>> steps = new ArrayList<>();
         for (Occurrence.Sent sent : o.sent()) {
             ElectionMessage message = (ElectionMessage) sent.message();

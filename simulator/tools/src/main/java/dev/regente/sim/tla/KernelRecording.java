@@ -5,7 +5,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import java.util.List;
 
-/** Keeps every event of any kernel as it is, for a mapping that the user wrote. */
+/** Records every event of a kernel without interpreting it, for use with a user-written TLA+ mapping. */
 final class KernelRecording extends Recording {
     @Override
     void observe(Occurrence o, World world) {

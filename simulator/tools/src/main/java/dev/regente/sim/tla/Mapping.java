@@ -89,7 +89,9 @@ public record Mapping(
         return code.toString().replaceFirst("(?s)====.*", "");
     }
 
-    /** Whether the mapping, or a module that it extends, has a definition that begins as this pattern says. */
+    /**
+     * Returns whether the mapping, or a module that it extends, has a definition that matches this regular expression.
+     */
     boolean defines(String pattern) {
         return Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern)
                 .matcher(allCode())
@@ -138,7 +140,7 @@ public record Mapping(
         return defines("Next\\s*==");
     }
 
-    /** Reads the bytes as they are, in whatever encoding. */
+    /** Reads a file as ISO 8859-1, which preserves its bytes whatever the real encoding is. */
     private static String text(Path file) throws IOException {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
@@ -150,17 +152,17 @@ public record Mapping(
      */
     public static Mapping of(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
-        refuseIf(
+        rejectIf(
                 !scenario.system().equals("election")
                         || Algorithms.find(cluster).isPresent()
                         || cluster.safety().equals("classic"),
                 "the shipped models describe bully, ring, random and database at the levels tokens and leased;"
                         + " name your own with --mapping");
-        refuseIf(
+        rejectIf(
                 cluster.initialLeader() != null,
                 "the election of cluster.initial-leader is not in the trace; leave that key out");
-        refuseIf(scenario.changesMembers(), "changes of the members are not validated; leave these faults out");
-        refuseIf(
+        rejectIf(scenario.changesMembers(), "changes of the members are not validated; leave these faults out");
+        rejectIf(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
                 "the models have no node that runs under the id of another; leave that fault out");
@@ -173,10 +175,10 @@ public record Mapping(
                     "Nodes = " + nodes + " Cands = " + nodes + " Leased = FALSE D = 0 Opt = {}",
                     ElectionRecording::new);
         }
-        refuseIf(scenario.clocks().driftPpb() != 0, "Register.tla has no clock drift; use --set clocks.drift=0");
+        rejectIf(scenario.clocks().driftPpb() != 0, "Register.tla has no clock drift; use --set clocks.drift=0");
         // times are rounded down to ticks; at leased, the margin of the leader's lease covers that
         long lease = cluster.leaseNanos() / RegisterRecording.TICK_NANOS + (leased ? 0 : 1);
-        refuseIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s does not fit the integers of TLC");
+        rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s does not fit the integers of TLC");
         return shipped(
                 "Register",
                 "Register.tla at the level " + cluster.safety(),
@@ -184,7 +186,7 @@ public record Mapping(
                 () -> new RegisterRecording(lease));
     }
 
-    private static void refuseIf(boolean refused, String why) {
+    private static void rejectIf(boolean refused, String why) {
         if (refused) {
             throw new ScenarioException(why);
         }

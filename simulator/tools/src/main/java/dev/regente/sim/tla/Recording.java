@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Watches one run, and keeps its events in the terms of a model. */
+/** Observes one run and records its events in the form that a TLA+ model needs for trace validation. */
 abstract class Recording implements Checker {
-    /** The most events of one validation; TLC parses a few thousand in a second. */
+    /** The maximum number of events in one validation. TLC parses only a few thousand per second. */
     static final int MAX_EVENTS = 200_000;
 
     /**
@@ -21,7 +21,7 @@ abstract class Recording implements Checker {
      * @param index its number in the run
      * @param text its line in the simulator's trace
      * @param steps the model's actions that it stands for, each a name and arguments; empty if TLC must find them
-     * @param fields what the mapping gets besides node and steps, with {@code state}: that of the node afterwards
+     * @param fields further fields for the mapping, including {@code state}, the node's state after the event
      */
     record Event(
             long index, long atNanos, NodeId node, String text, List<List<Object>> steps, Map<String, Object> fields) {
@@ -58,7 +58,7 @@ abstract class Recording implements Checker {
     /** Looks at an event of a node, and adds it if the model must account for it. */
     abstract void observe(Occurrence occurrence, World world);
 
-    /** The constants of the model that must be at least so large for this run. */
+    /** Returns the minimum value that each constant of the model needs for this run. */
     Map<String, Long> limits() {
         return Map.of();
     }
@@ -88,7 +88,7 @@ abstract class Recording implements Checker {
         return events;
     }
 
-    /** Where and why the recording ended before the run; empty if it has all of it. */
+    /** Returns where and why recording stopped early, or empty if the whole run was recorded. */
     final Optional<String> outside() {
         return Optional.ofNullable(outside);
     }

@@ -15,18 +15,21 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Names the steps of {@code Register.tla} that the events of the lease store and its candidates stand for; {@code
- * RegisterTrace.tla} gives them their meaning. A tick of the model is one microsecond.
+ * Translates the events of the lease store and its candidates into named steps of {@code Register.tla}; {@code
+ * RegisterTrace.tla} defines what each name means. One tick of the model is one microsecond.
  */
 final class RegisterRecording extends Recording {
     static final long TICK_NANOS = 1_000;
 
-    /** The part of a candidate's state that the model has too, under the model's names. A row is term, holder, process, version. */
+    /**
+     * The part of a candidate's state that the model also has, with the model's variable names. A row is the list of
+     * term, holder, process and version.
+     */
     private record State(List<Object> know, List<Object> want, long top, long ver, long hold) {}
 
     private static final class Candidate {
         State state = new State(FIRST, FIRST, 0, 0, 0);
-        /** The number of the first request whose answer it waits for; 0 if none. */
+        /** The number of the oldest request that the candidate awaits an answer to; 0 if there is none. */
         long awaited;
         /** The event that sent this request. */
         long requestedAt;
@@ -39,7 +42,7 @@ final class RegisterRecording extends Recording {
     private final long leaseTicks;
     private final DurableRecords disk = new DurableRecords("row");
     private final Map<NodeId, Candidate> candidates = new TreeMap<>();
-    /** The model's number of each random identity. */
+    /** Maps the random identity of each process to its number in the model. */
     private final Map<Long, Long> processes = new TreeMap<>();
     /** The event of the store that sent each answer, by the number of the message. */
     private final Map<Long, Event> answers = new TreeMap<>();
@@ -59,13 +62,13 @@ final class RegisterRecording extends Recording {
             return;
         }
         if (o.node().equals(world.nodes().get(world.nodes().size() - 1))) {
-            store(o, world);
+            observeStore(o, world);
         } else if (o.event() != null) {
-            candidate(o, world);
+            observeCandidate(o, world);
         }
     }
 
-    private void store(Occurrence o, World world) {
+    private void observeStore(Occurrence o, World world) {
         List<List<Object>> steps = new ArrayList<>();
         for (Value record : disk.advance(o, world)) {
             RegisterRow written = RegisterRow.fromValue(record);
@@ -82,7 +85,7 @@ final class RegisterRecording extends Recording {
         }
     }
 
-    private void candidate(Occurrence o, World world) {
+    private void observeCandidate(Occurrence o, World world) {
         List<List<Object>> steps = new ArrayList<>();
         long offset = world.localNanos(o.node(), o.atNanos()) - o.atNanos();
         if (o.event() instanceof Started<?> started) {
@@ -109,8 +112,8 @@ final class RegisterRecording extends Recording {
                 roles.rec("lead").num("token"));
         long repeated = saved.rec(LeaseKernel.LATE_ANSWERS).num("unanswered");
         long awaited = access.flag("waiting") ? access.num("request") - repeated : 0;
-        receives(o, node, after, awaited != node.awaited, steps);
-        acts(o, node.state, after, steps);
+        addReceiveSteps(o, node, after, awaited != node.awaited, steps);
+        addWriteSteps(o, node.state, after, steps);
         if (!steps.isEmpty() || !after.equals(node.state)) {
             long endNanos = roles.rec("lead").num("endNanos") - offset;
             long lease = after.hold() == 0 ? 0 : Math.max(0, endNanos / TICK_NANOS - o.atNanos() / TICK_NANOS);
@@ -122,17 +125,21 @@ final class RegisterRecording extends Recording {
         node.awaited = awaited;
     }
 
-    /** Adds the step by which a candidate learns something. A message that it ignores, or that tells it nothing, is none. */
-    private void receives(Occurrence o, Candidate node, State after, boolean isAnswered, List<List<Object>> steps) {
+    /**
+     * Adds the step for a message from which a candidate learns something. A message that is ignored or contains
+     * nothing new adds no step.
+     */
+    private void addReceiveSteps(
+            Occurrence o, Candidate node, State after, boolean isAnswered, List<List<Object>> steps) {
         ElectionMessage message = (ElectionMessage) o.message();
         Body body = message == null ? null : message.body();
         boolean isNews = !after.know().equals(node.state.know());
         if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
-            // only now it is known which of the answers under way is the one of the model
+            // Only on receipt is it known which of the in-flight answers corresponds to the model's.
             Event sent = answers.get(o.messageNumber());
             if (sent.index() < node.requestedAt && answer.request() >= node.awaited) {
                 steps.add(List.of(
-                        "Stray", row(answer.row()))); // to an earlier process, whose request had the same number
+                        "Stray", row(answer.row()))); // answers an earlier process's request with the same number
             } else {
                 sent.steps().add(List.of("Answer", o.node()));
             }
@@ -147,8 +154,11 @@ final class RegisterRecording extends Recording {
         }
     }
 
-    /** Adds the end of a leadership and the writes, which follow what was received. */
-    private void acts(Occurrence o, State before, State after, List<List<Object>> steps) {
+    /**
+     * Adds the steps that follow the receipt of a message: the end of leadership, if any, and the writes sent to the
+     * store.
+     */
+    private void addWriteSteps(Occurrence o, State before, State after, List<List<Object>> steps) {
         List<List<Object>> writes = new ArrayList<>();
         for (Occurrence.Sent sent : o.sent()) {
             if (((ElectionMessage) sent.message()).body() instanceof ElectionMessage.ChangeRow change
@@ -177,7 +187,10 @@ final class RegisterRecording extends Recording {
         return List.of(row.term(), holder, processes.getOrDefault(row.identity(), 0L), row.version());
     }
 
-    /** Leaves out the answers that nobody used, and puts the time that has passed before each event. */
+    /**
+     * Returns the events without the answers that no candidate used. Each event begins with a {@code Tick} step for the
+     * time elapsed since the previous one.
+     */
     @Override
     List<Event> events() {
         List<Event> events = new ArrayList<>(super.events());

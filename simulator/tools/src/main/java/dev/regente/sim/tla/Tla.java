@@ -48,7 +48,7 @@ final class Tla {
         return string(value);
     }
 
-    /** Returns fields in their order, from names and values in turn. */
+    /** Creates an ordered map from alternating names and values. */
     static Map<String, Object> fields(Object... namesAndValues) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {

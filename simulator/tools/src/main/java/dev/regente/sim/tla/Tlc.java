@@ -20,7 +20,7 @@ public final class Tlc {
 
     private static final Pattern STATES = Pattern.compile("\"states (\\d+) at (\\d+)\"");
 
-    /** Levels of the JIT compiler: the optimizing one pays off only in a long search. */
+    /** Values for {@code -XX:TieredStopAtLevel}. The optimizing JIT compiler pays off only in a long search. */
     private static final int QUICK_COMPILER = 1;
 
     private static final int ALL_COMPILERS = 4;

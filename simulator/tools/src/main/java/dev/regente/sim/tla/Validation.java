@@ -32,7 +32,7 @@ public final class Validation {
     public enum Result {
         /** It is a behaviour of the model. */
         ACCEPTED,
-        /** One of its events is no step of the model. */
+        /** One of its events does not correspond to any step of the model. */
         REJECTED,
         /** It is a behaviour of the model up to a fault that the model does not describe. */
         INCOMPLETE,
@@ -85,7 +85,7 @@ public final class Validation {
     /**
      * Writes the modules to a directory, runs TLC there, and returns a verdict for each run.
      *
-     * @param waiting is offered a line of progress several times a second
+     * @param waiting receives a progress line several times a second
      * @throws IllegalArgumentException if TLC reports an error, such as one in a user's mapping
      */
     public List<Verdict> check(Tlc tlc, Path directory, Consumer<Supplier<String>> waiting) throws IOException {

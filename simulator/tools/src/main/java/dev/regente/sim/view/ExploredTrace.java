@@ -15,8 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps have an
- * order but no time: {@code at} counts them, a millisecond each.
+ * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps are\n * ordered but have no time, so the field {@code at} advances by one millisecond per step.
  */
 public final class ExploredTrace {
     private static final long STEP_NANOS = 1_000_000;
@@ -70,14 +69,14 @@ public final class ExploredTrace {
         return TraceFile.of(head, events, List.of(violation, end));
     }
 
-    /** Adds the initial state of a node, with its messages under way. */
+    /** Adds the initial state of a node, with its messages in flight. */
     private void addInitialState(NodeId node, NodeState state) {
         boolean up = state.kernel() != null;
         JsonLine event = fields.event(
                 events.size(), 0, node, up ? "started" : "crashed", up ? PART : null, up ? "" : "is down", -1);
         fields.step(node, null);
         fields.clocks(event, node);
-        sent(
+        addSentMessages(
                 event,
                 found.underWay().stream()
                         .filter(each -> each.from().equals(node))
@@ -91,7 +90,7 @@ public final class ExploredTrace {
         events.add(event);
     }
 
-    private void sent(JsonLine event, List<Counterexample.UnderWay> messages) {
+    private void addSentMessages(JsonLine event, List<Counterexample.UnderWay> messages) {
         for (Counterexample.UnderWay each : messages) {
             fields.sent(event, each.from(), each.number(), each.to(), each.type(), each.message());
             causes.put(each.number(), events.size());
@@ -120,7 +119,7 @@ public final class ExploredTrace {
             fields.step(node, message == null ? null : message.number());
             fields.clocks(event, node);
         }
-        sent(event, turn.sent());
+        addSentMessages(event, turn.sent());
         step.written().forEach(write -> EventFields.addWrite(event, write.store(), write.ticket(), write.record()));
         fields.published(event, step.notices(), step.explanations());
         boolean began = step.kind() == Step.Kind.RESTART;

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * @param fromNanos the start of the part
  * @param toNanos the end of the part
  * @param nodes the nodes to show; all if empty
- * @param quiet whether sequence diagrams also show heartbeats, pre-checks and their answers
+ * @param includeHeartbeats whether sequence diagrams also show heartbeats, pre-votes and their answers
  */
-public record Export(Format format, long fromNanos, long toNanos, Set<Integer> nodes, boolean quiet) {
+public record Export(Format format, long fromNanos, long toNanos, Set<Integer> nodes, boolean includeHeartbeats) {
     /** The notations. */
     public enum Format {
         /** A log for ShiViz, with vector clocks. */
@@ -60,23 +60,26 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             throw new IllegalArgumentException("the selection has no events: widen --from, --to or --nodes");
         }
         return switch (format) {
-            case SHIVIZ -> shiviz(events, shown);
-            case MERMAID -> sequence(source(trace.head()), events, shown, Notation.MERMAID);
-            case PLANTUML -> sequence(source(trace.head()), events, shown, Notation.PLANTUML);
+            case SHIVIZ -> toShiViz(events, shown);
+            case MERMAID -> toSequenceDiagram(source(trace.head()), events, shown, Notation.MERMAID);
+            case PLANTUML -> toSequenceDiagram(source(trace.head()), events, shown, Notation.PLANTUML);
         };
     }
 
     /** Describes the run, and the version of the program that traced it. */
     private static String source(ObjectNode head) {
-        return plain(Stream.of("name", "seed", "regente")
+        return stripMarkup(Stream.of("name", "seed", "regente")
                 .filter(head::has)
                 .map(field -> (field.equals("name") ? "" : field + " ")
                         + head.get(field).asText())
                 .collect(Collectors.joining(", ")));
     }
 
-    /** Computes new vector clocks, because ShiViz requires that each node starts with 1 and skips no number. */
-    private static String shiviz(List<ObjectNode> events, List<Integer> nodes) {
+    /**
+     * Returns a ShiViz log. Vector clocks are recomputed, because ShiViz requires each node's clock to start at 1 and
+     * to skip no number.
+     */
+    private static String toShiViz(List<ObjectNode> events, List<Integer> nodes) {
         StringBuilder out = new StringBuilder("(?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})\n\n");
         CausalClocks clocks = new CausalClocks(nodes, Integer.MAX_VALUE);
         for (ObjectNode event : events) {
@@ -97,7 +100,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                     clock.add("\"n" + nodes.get(i) + "\":" + vector.get(i));
                 }
             }
-            out.append(line(seconds(event) + " " + words(event)));
+            out.append(line(seconds(event) + " " + describeEvent(event)));
             out.append("\nn" + node + " {" + String.join(", ", clock) + "}\n");
         }
         return out.toString();
@@ -124,7 +127,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                 "@enduml\n");
     }
 
-    private String sequence(String source, List<ObjectNode> events, List<Integer> nodes, Notation notation) {
+    private String toSequenceDiagram(String source, List<ObjectNode> events, List<Integer> nodes, Notation notation) {
         StringBuilder out = new StringBuilder(notation.begin());
         out.append(notation.comment().formatted(source));
         nodes.forEach(node -> out.append(notation.participant().formatted(node)));
@@ -134,19 +137,19 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             int node = event.get("node").asInt();
             StringBuilder part = new StringBuilder();
             JsonNode message = event.path("message");
-            if (!message.isMissingNode() && shows(message, nodes, "from")) {
+            if (!message.isMissingNode() && isShown(message, nodes, "from")) {
                 boolean received = event.path("kind").asText().equals("received");
                 String arrow = received ? notation.message() : notation.lost();
                 part.append(arrow.formatted(message.path("from").asInt(), node, label(message)));
             }
             String note = note(event);
             if (!note.isEmpty()) {
-                part.append(notation.note().formatted(node, plain(note)));
+                part.append(notation.note().formatted(node, stripMarkup(note)));
             }
             for (JsonNode sent : event.path("sent")) {
                 boolean lost = Set.of("lost", "cut").contains(sent.path("fate").asText());
                 if (lost
-                        && shows(sent, nodes, "to")
+                        && isShown(sent, nodes, "to")
                         && sentHere.add(sent.path("id").asText())) {
                     part.append(notation.lost().formatted(node, sent.path("to").asInt(), label(sent)));
                 }
@@ -155,7 +158,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             if (lines > MAX_LINES) {
                 throw new IllegalArgumentException(
                         "more than " + MAX_LINES + " messages and notes: narrow --from, --to or --nodes"
-                                + (quiet ? ", or leave out --heartbeats" : ""));
+                                + (includeHeartbeats ? ", or leave out --heartbeats" : ""));
             }
             out.append(part);
         }
@@ -167,14 +170,15 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
     }
 
     private static String label(JsonNode message) {
-        return plain(MessageLabel.of(
+        return stripMarkup(MessageLabel.of(
                         message.path("type").asText(), message.path("text").asText())
                 .toString());
     }
 
-    private boolean shows(JsonNode message, List<Integer> nodes, String otherEnd) {
+    private boolean isShown(JsonNode message, List<Integer> nodes, String otherEnd) {
         return nodes.contains(message.path(otherEnd).asInt())
-                && (quiet || !MessageLabel.isRoutine(message.path("type").asText()));
+                && (includeHeartbeats
+                        || !MessageLabel.isRoutine(message.path("type").asText()));
     }
 
     /** Returns the notices, the explanations and the faults of an event. */
@@ -200,7 +204,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         return String.join(", ", parts);
     }
 
-    private static String words(ObjectNode event) {
+    private static String describeEvent(ObjectNode event) {
         JsonNode message = event.path("message");
         String what = event.path("what").asText();
         StringBuilder text = new StringBuilder(event.path("kind").asText());
@@ -230,9 +234,9 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
     }
 
     /** Removes characters that have a meaning in the notations. */
-    private static String plain(String text) {
+    private static String stripMarkup(String text) {
         String kept = line(text).replaceAll("[;#<>{}\\\\%@`\"\\s]+", " ").strip();
-        // markup of styles, links and formulas is a doubled character: an invisible space separates the two
+        // Doubled characters start styles, links and formulas, so a zero-width space is put between them.
         return kept.replaceAll("([*/_~$=\\[\\]-])(?=\\1)", "$1\u200b").replaceAll("(?i)^((no)?wrap):", "$1\u200b:");
     }
 }

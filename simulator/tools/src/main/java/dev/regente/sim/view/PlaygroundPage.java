@@ -71,7 +71,7 @@ public final class PlaygroundPage {
                 throw new IllegalArgumentException("the simulator for browsers is not built: run mvn -DskipTests -pl"
                         + " simulator/playground -am package");
             }
-            return page("Playground", head, "", packed(script));
+            return render("Playground", head, "", packed(script));
         }
     }
 
@@ -89,10 +89,10 @@ public final class PlaygroundPage {
 
     /** Returns the page for {@link LiveServer}, which runs the simulation. */
     static String served(String title, String token) throws IOException {
-        return page(title, "", token, "");
+        return render(title, "", token, "");
     }
 
-    private static String page(String title, String head, String token, String engine) throws IOException {
+    private static String render(String title, String head, String token, String engine) throws IOException {
         ObjectNode scenarios = JSON.createObjectNode();
         BundledScenarios.names()
                 .forEach(name -> scenarios.put(name, BundledScenarios.find(name).orElseThrow()));

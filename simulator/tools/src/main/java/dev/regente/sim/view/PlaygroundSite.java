@@ -12,7 +12,7 @@ import java.nio.file.Path;
  *
  * <pre>
  * index.html            the page, with a preview for links in English
- * pt/index.html         the same in Portuguese: leads to the page
+ * pt/index.html         the same in Portuguese: redirects to the page
  * scenarios/NAME.yaml   the scenarios; "?scenario=NAME" opens one, also a new file
  * </pre>
  */
@@ -28,7 +28,7 @@ public final class PlaygroundSite {
             "Regente: derrube o líder e veja quem vence",
             "Um cluster no seu navegador: derrube nós, corte enlaces, volte no tempo e veja como um líder é eleito.");
 
-    /** What a message or a post shows of a link. */
+    /** The link preview (Open Graph data) that chat apps and social networks show for the page. */
     private record Preview(String image, String title, String text) {
         /** The preview as elements of a page's head. Many services need an absolute address of the picture. */
         String head(String address) {
@@ -53,7 +53,7 @@ public final class PlaygroundSite {
      * Writes the folder, and replaces an earlier playground in it.
      *
      * @param address where the folder will be published, for previews and shared links; null if that is not known
-     * @throws IllegalArgumentException if the folder has another start page, or the address is none of the web; the message
+     * @throws IllegalArgumentException if the folder has another start page, or the address is not an HTTP URL; the message
      *     says what to do
      */
     public static void write(Path folder, URI address) throws IOException {

@@ -62,7 +62,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         return lines.stream().map(line -> parse(line.toString())).toList();
     }
 
-    /** Parses one line of a trace; null if it is no JSON object, as when a kill has cut it off. */
+    /** Parses one line of a trace; null if it is not a JSON object, such as a truncated line. */
     public static ObjectNode parse(String line) {
         try {
             return JSON.readTree(line) instanceof ObjectNode object ? object : null;
@@ -71,7 +71,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         }
     }
 
-    /** Writes the trace, a line each. */
+    /** Writes the trace as JSON Lines. */
     public void write(Writer out) throws IOException {
         out.write(head + "\n");
         for (ObjectNode event : events) {

@@ -26,8 +26,7 @@ import java.util.regex.Pattern;
  *
  * <p>Messages of real nodes have no id. But connections keep their order, so the messages that one node received from
  * another are a subsequence of those that were sent, and can be matched by their texts. Messages without a match are
- * marked. Clocks of machines differ: if a process received a message before it was sent, its clock is set forward; the
- * first line has the maximum correction. The order of the processes of a node is taken from the files, because a clock
+ * marked. Clocks of machines differ: if a process received a message before it was sent, its clock is set forward; the\n * header line records the largest correction. The order of the processes of a node is taken from the files, because a clock
  * may have been set back between two processes.
  */
 public final class TraceMerge {
@@ -42,15 +41,15 @@ public final class TraceMerge {
     private final Set<Integer> nodes = new LinkedHashSet<>();
     private final ObjectNode head;
 
-    /** One process of one node, from its start on. */
+    /** The events of one process of a node, from its start to its end. */
     private static final class NodeProcess {
         final int node;
         final long baseNanos;
         final List<ObjectNode> events = new ArrayList<>();
         /** The sent message for each event that received one; null if it is not known. */
-        final Map<Integer, Sending> received = new HashMap<>(); // never iterated: its order is undefined
+        final Map<Integer, SentMessage> received = new HashMap<>(); // never iterated: its order is undefined
         /** The messages sent by each event. */
-        final Map<Integer, List<Sending>> sent = new HashMap<>(); // never iterated: its order is undefined
+        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // never iterated: its order is undefined
 
         long shiftNanos;
         int next;
@@ -73,7 +72,7 @@ public final class TraceMerge {
     }
 
     /** A message that was sent. */
-    private static final class Sending {
+    private static final class SentMessage {
         final NodeProcess process;
         final int event;
         final String text;
@@ -81,7 +80,7 @@ public final class TraceMerge {
         boolean isMerged;
         boolean arrived;
 
-        Sending(NodeProcess process, int event, String text) {
+        SentMessage(NodeProcess process, int event, String text) {
             this.process = process;
             this.event = event;
             this.text = text;
@@ -112,21 +111,21 @@ public final class TraceMerge {
 
     /** Returns the process that wrote a trace, and adds the events of the trace to it. */
     private NodeProcess processOf(TraceFile file, Map<String, NodeProcess> known) {
-        ObjectNode its = file.head();
-        if (!its.path("origin").asText().equals("node")) {
+        ObjectNode traceHead = file.head();
+        if (!traceHead.path("origin").asText().equals("node")) {
             throw new IllegalArgumentException(
-                    "only traces of real nodes can be merged, but one file has the origin " + its.path("origin"));
+                    "only traces of real nodes can be merged, but one file has the origin " + traceHead.path("origin"));
         }
-        if (!its.path("name").equals(head.path("name"))) {
+        if (!traceHead.path("name").equals(head.path("name"))) {
             throw new IllegalArgumentException(
-                    "these are traces of two clusters: " + head.path("name") + " and " + its.path("name"));
+                    "these are traces of two clusters: " + head.path("name") + " and " + traceHead.path("name"));
         }
         file.nodes().forEach(nodes::add);
-        int node = its.path("node").asInt();
+        int node = traceHead.path("node").asInt();
         nodes.add(node);
         NodeProcess process = known.computeIfAbsent(
-                node + "/" + its.path("process").asText(),
-                key -> new NodeProcess(node, its.path("wallMillis").asLong() * MILLI));
+                node + "/" + traceHead.path("process").asText(),
+                key -> new NodeProcess(node, traceHead.path("wallMillis").asLong() * MILLI));
         process.events.addAll(file.events());
         return process;
     }
@@ -169,19 +168,20 @@ public final class TraceMerge {
         if (merge.processes.isEmpty()) {
             throw new IllegalArgumentException("there is no event in these traces");
         }
-        merge.match();
-        merge.setClocks();
+        merge.matchMessages();
+        merge.correctClockSkew();
         merge.addCrashes();
         return merge.merge();
     }
 
     /** Finds the sent message for each received one. */
-    private void match() {
-        Map<String, List<Sending>> links = new TreeMap<>();
+    private void matchMessages() {
+        Map<String, List<SentMessage>> links = new TreeMap<>();
         for (NodeProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 for (JsonNode sent : process.events.get(i).path("sent")) {
-                    Sending sending = new Sending(process, i, sent.path("text").asText());
+                    SentMessage sending =
+                            new SentMessage(process, i, sent.path("text").asText());
                     process.sent.computeIfAbsent(i, event -> new ArrayList<>()).add(sending);
                     links.computeIfAbsent(process.node + ">" + sent.path("to").asInt(), link -> new ArrayList<>())
                             .add(sending);
@@ -196,7 +196,7 @@ public final class TraceMerge {
                     continue;
                 }
                 String link = message.path("from").asInt() + ">" + process.node;
-                List<Sending> sendings = links.getOrDefault(link, List.of());
+                List<SentMessage> sendings = links.getOrDefault(link, List.of());
                 int from = reached.getOrDefault(link, 0);
                 int end = Math.min(sendings.size(), from + WINDOW);
                 for (int k = from; k < end; k++) {
@@ -215,7 +215,7 @@ public final class TraceMerge {
      * Sets clocks forward until no message is received before it was sent, and no process starts before the previous
      * one of its node ended. The number of rounds is limited; the order of events is right in any case.
      */
-    private void setClocks() {
+    private void correctClockSkew() {
         boolean moved = true;
         for (int round = 0; moved && round < 4 * processes.size() + 4; round++) {
             moved = false;
@@ -228,7 +228,7 @@ public final class TraceMerge {
                     moved = true;
                 }
                 for (int i = 0; i < process.events.size(); i++) {
-                    Sending sending = process.received.get(i);
+                    SentMessage sending = process.received.get(i);
                     long late = sending == null ? 0 : sending.process.time(sending.event) + MICRO - process.time(i);
                     if (late > 0) {
                         process.shiftNanos += late;
@@ -239,7 +239,9 @@ public final class TraceMerge {
         }
     }
 
-    /** Adds a crash after a process that was followed by another one, or became silent before the others. */
+    /**
+     * Adds a crash event to each process that was followed by a restart, or whose trace ends well before the others.
+     */
     private void addCrashes() {
         long end = processes.stream()
                 .mapToLong(process -> process.time(process.events.size() - 1))
@@ -295,7 +297,7 @@ public final class TraceMerge {
                 event.put("leadUntil", process.baseNanos + process.shiftNanos + until - begin);
             }
             event.put("at", now);
-            Sending sending = process.received.get(at);
+            SentMessage sending = process.received.get(at);
             if (sending == null) {
                 clocks.step(process.node);
                 if (event.path("message") instanceof ObjectNode message) {
@@ -307,7 +309,7 @@ public final class TraceMerge {
             }
             int k = 0;
             for (JsonNode sent : event.path("sent")) {
-                Sending leaving = process.sent.get(at).get(k++);
+                SentMessage leaving = process.sent.get(at).get(k++);
                 leaving.id = ++ids;
                 leaving.isMerged = true;
                 clocks.send(process.node, leaving.id);
@@ -323,7 +325,7 @@ public final class TraceMerge {
                 vector.forEach(numbers::add);
             }
             merged.events().add(event);
-            check(event, holders, merged);
+            checkOneLeaderPerTerm(event, holders, merged);
             if (!process.isOver()) {
                 parked.add(process);
             }
@@ -333,7 +335,7 @@ public final class TraceMerge {
     }
 
     private boolean isReady(NodeProcess process) {
-        Sending sending = process.received.get(process.next);
+        SentMessage sending = process.received.get(process.next);
         return (sending == null || sending.isMerged) && (process.previous == null || process.previous.isOver());
     }
 
@@ -342,7 +344,7 @@ public final class TraceMerge {
     }
 
     /** Checks the only property that traces alone can show to be violated: each term has one leader. */
-    private static void check(ObjectNode event, Map<Long, Integer> holders, TraceFile merged) {
+    private static void checkOneLeaderPerTerm(ObjectNode event, Map<Long, Integer> holders, TraceFile merged) {
         for (JsonNode notice : event.path("notices")) {
             Matcher elected = ELECTED.matcher(notice.asText());
             if (elected.matches() && !elected.group(1).equals("0")) {

@@ -112,7 +112,10 @@ public final class ViewerPage implements AutoCloseable {
         return Resources.text(ViewerPage.class, name);
     }
 
-    /** Returns a script without its indentation, empty lines and documentation comments, which are a seventh of it. */
+    /**
+     * Returns a script without indentation, empty lines and documentation comments, which make up a seventh of its
+     * size.
+     */
     static String script(String name) {
         return resource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");
     }

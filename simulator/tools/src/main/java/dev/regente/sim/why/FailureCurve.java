@@ -22,9 +22,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * The probability of failure during a run. From several points of a recorded run, the rest is repeated with other
- * seeds, and the share of runs that violate the same property is counted. The event at which the share rises most is
- * critical. All points use the same seeds.
+ * Estimates how the probability of a failure changed during a recorded run. From several points of the run, the
+ * remainder is re-run with other seeds, and the share of runs that violate the same property is counted. The event at
+ * which that share rises most is the critical event. All points use the same seeds.
  *
  * @param points number of points, spread over the events
  * @param runs number of runs from each point
@@ -59,7 +59,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
      * @param before the point before the critical event
      * @param after the point after it
      * @param critical the event at which the share rises most, as a line of trace; empty if it rises nowhere
-     * @param always from which event on every run failed; -1 if from none
+     * @param always the first event from which every re-run failed; -1 if there is none
      */
     public record Result(String property, List<Point> points, Point before, Point after, String critical, int always) {
 
@@ -106,7 +106,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
      * @param listener receives the number of points after each one
      * @throws IllegalArgumentException if the run does not violate the property
      */
-    public Result draw(String property, IntConsumer listener) {
+    public Result compute(String property, IntConsumer listener) {
         file.requireNoMoves("the curve");
         Choices choices = Choices.replay(file.choices());
         EventRecorder events = new EventRecorder(choices);
@@ -124,19 +124,25 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
             curve.computeIfAbsent(event, at -> point(again, wanted, events, at));
             listener.accept(curve.size());
         }
-        Point[] rise = steepest(List.copyOf(curve.values()));
+        Point[] rise = steepestRise(List.copyOf(curve.values()));
         while (rise[1].share() > rise[0].share() && rise[1].event() - rise[0].event() > 1) {
             Point middle = point(again, wanted, events, (rise[0].event() + rise[1].event()) / 2);
             curve.put(middle.event(), middle);
             listener.accept(curve.size());
-            rise = steepest(List.of(rise[0], middle, rise[1]));
+            rise = steepestRise(List.of(rise[0], middle, rise[1]));
         }
         List<Point> all = List.copyOf(curve.values());
         boolean rises = rise[1].share() > rise[0].share();
-        return new Result(wanted, all, rise[0], rise[1], rises ? events.lines.get(rise[0].event()) : "", always(all));
+        return new Result(
+                wanted,
+                all,
+                rise[0],
+                rise[1],
+                rises ? events.lines.get(rise[0].event()) : "",
+                firstEventOfCertainFailure(all));
     }
 
-    private static Point[] steepest(List<Point> points) {
+    private static Point[] steepestRise(List<Point> points) {
         Point[] best = {points.get(0), points.get(Math.min(1, points.size() - 1))};
         for (int i = 2; i < points.size(); i++) {
             if (points.get(i).share() - points.get(i - 1).share() > best[1].share() - best[0].share()) {
@@ -146,7 +152,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         return best;
     }
 
-    private static int always(List<Point> points) {
+    private static int firstEventOfCertainFailure(List<Point> points) {
         int from = -1;
         for (int i = points.size() - 1; i >= 0; i--) {
             if (points.get(i).failed().hits() < points.get(i).failed().of()) {

@@ -1,2 +1,2 @@
-/** Finds the event from which on a run was likely to fail. */
+/** Finds the event after which a recorded run was likely to fail. */
 package dev.regente.sim.why;

@@ -64,9 +64,9 @@ class SimCommandTest extends CommandTest {
     void userClassPathIsMadeAbsolute() {
         String separator = java.io.File.pathSeparator;
         String here = Path.of("").toAbsolutePath() + java.io.File.separator;
-        assertThat(SimSubcommand.absolute("classes" + separator + here + "a.jar"))
+        assertThat(SimSubcommand.toAbsoluteClassPath("classes" + separator + here + "a.jar"))
                 .isEqualTo(here + "classes" + separator + here + "a.jar");
-        assertThat(SimSubcommand.absolute("")).isEmpty();
+        assertThat(SimSubcommand.toAbsoluteClassPath("")).isEmpty();
     }
 
     @Test

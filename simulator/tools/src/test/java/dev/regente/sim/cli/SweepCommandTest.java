@@ -129,17 +129,17 @@ class SweepCommandTest extends CommandTest {
 
     @Test
     void commasInBracesAndQuotesDoNotSplitValues() {
-        assertThat(SweepCommand.values("1ms, {uniform: [1ms, 5ms]},\"a,b\""))
+        assertThat(SweepCommand.splitValues("1ms, {uniform: [1ms, 5ms]},\"a,b\""))
                 .isEqualTo(List.of("1ms", "{uniform: [1ms, 5ms]}", "\"a,b\""));
     }
 
     @Test
     void progressLineShowsTheRemainingTime() {
-        assertThat(ProgressBar.line(new SweepRunner.Progress(1_000, 4_000, 10_000, 2), 10))
+        assertThat(ProgressBar.format(new SweepRunner.Progress(1_000, 4_000, 10_000, 2), 10))
                 .isEqualTo(
                         "[############..................]  40%  4000 of 10000 runs, 300/s, about 20 s left, 2 failed");
-        assertThat(ProgressBar.line(new SweepRunner.Progress(0, 0, 10, 0), 1)).contains("time left unknown");
-        assertThat(ProgressBar.line(new SweepRunner.Progress(0, 10, 100_000, 0), 10))
+        assertThat(ProgressBar.format(new SweepRunner.Progress(0, 0, 10, 0), 1)).contains("time left unknown");
+        assertThat(ProgressBar.format(new SweepRunner.Progress(0, 10, 100_000, 0), 10))
                 .contains("about 27 h 47 min left");
     }
 
@@ -225,12 +225,12 @@ class SweepCommandTest extends CommandTest {
     @Test
     void moreSeedsRunOnlyTheNewOnesAndGiveTheSameRows() throws IOException {
         Path grown = directory.resolve("grown");
-        Path atOnce = directory.resolve("at-once");
+        Path exclusivity = directory.resolve("at-once");
         assertThat(sweep(grown, "2..4")).startsWith("6 runs in");
         assertThat(sweep(grown, "2..4", "--seeds=1..5")).startsWith("4 runs in").contains("6 were in");
         assertThat(sweep(grown, "0..6")).startsWith("4 runs in");
-        assertThat(sweep(atOnce, "0..6")).startsWith("14 runs in");
-        assertThat(rowsOf(grown, 14)).isEqualTo(rowsOf(atOnce, 14));
+        assertThat(sweep(exclusivity, "0..6")).startsWith("14 runs in");
+        assertThat(rowsOf(grown, 14)).isEqualTo(rowsOf(exclusivity, 14));
         assertThat(sweep(grown, "0..7", "--shard=1/2")).startsWith("2 runs in");
         assertThat(sweep(grown, "0..6", "--set=network.loss=1%"))
                 .as("another scenario")

@@ -14,7 +14,7 @@ final class BallotCluster implements ExploredCluster {
     private final List<NodeId> nodes = new ArrayList<>();
     private final Ballot.Mistake mistake;
     private final int terms;
-    private final StateChecks checks = new ElectionStateChecks(ElectionStateChecks.AtOnce.NOT_PROMISED, List.of());
+    private final StateChecks checks = new ElectionStateChecks(ElectionStateChecks.Exclusivity.NOT_PROMISED, List.of());
 
     BallotCluster(int size, Ballot.Mistake mistake, int terms) {
         for (int i = 1; i <= size; i++) {

@@ -130,11 +130,11 @@ final class Mutants {
 
     /** Mistakes in changes of the members (R14), from the three voters to node 2 alone. */
     private static List<Mutant> ofMembers() {
-        List<List<Integer>> atOnce = List.of(List.of(1, 2, 3), List.of(2));
+        List<List<Integer>> exclusivity = List.of(List.of(1, 2, 3), List.of(2));
         List<List<Integer>> inSteps = List.of(List.of(1, 2, 3), List.of(2, 3), List.of(2));
         return List.of(
-                members("tokens", "terms=2 asks=2 timers=2 crashes=1", "one-voter-at-a-time", atOnce),
-                members("leased", "terms=3 asks=2 timers=4 ticks=3", "one-voter-at-a-time", atOnce),
+                members("tokens", "terms=2 asks=2 timers=2 crashes=1", "one-voter-at-a-time", exclusivity),
+                members("leased", "terms=3 asks=2 timers=4 ticks=3", "one-voter-at-a-time", exclusivity),
                 members("tokens", "terms=2 asks=3 timers=2 crashes=1", "members-stored-before-change", inSteps));
     }
 

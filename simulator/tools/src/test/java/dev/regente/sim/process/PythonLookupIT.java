@@ -54,7 +54,7 @@ class PythonLookupIT {
             true      | ''             | store  | store   |                | there is no Python 3.9 or later: install it.*
             true      | silent         | other  | ''      |                | there is no Python 3.9 or later: install it.*
             true      | launcher       | good   | good    | python3        | python3
-            true      | launcher       | store  | good    | python         | REGENTE_PYTHON is python, which is no Python.*
+            true      | launcher       | store  | good    | python         | REGENTE_PYTHON is python, which is not Python.*
             false     | launcher       | good   | good    |                | python3
             false     | launcher       | good   | 3.8     |                | python
             false     | launcher       | 3.8    | ''      |                | there is no Python 3.9 or later: install it.*

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class FailureCurveTest {
     private static FailureCurve.Result curve(String name, int points, int runs) {
         FailingRuns.Failing failing = FailingRuns.named(name);
-        return new FailureCurve(failing.system(), failing.file(), points, runs).draw(null, done -> {});
+        return new FailureCurve(failing.system(), failing.file(), points, runs).compute(null, done -> {});
     }
 
     @Test
@@ -51,9 +51,9 @@ class FailureCurveTest {
     void runWithoutAViolationIsRejected() {
         Scenario calm = Scenario.of("calm", "election").until(1_000_000_000);
         RunFile held = RunFile.of(new ScenarioRun(calm).run());
-        assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).draw(null, done -> {}))
+        assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).compute(null, done -> {}))
                 .hasMessageStartingWith("nothing is violated in this run");
-        assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).draw("one-view", points -> {}))
+        assertThatThrownBy(() -> new FailureCurve(new ElectionSystem(), held, 5, 5).compute("one-view", points -> {}))
                 .hasMessage("in this run one-view is not broken; nothing is");
     }
 }

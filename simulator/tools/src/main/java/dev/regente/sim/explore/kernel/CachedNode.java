@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** A state of one node, shared by all states of the cluster, with a cache of the outcomes of its actions. */
+/**
+ * One state of a single node, with a cache of the outcomes of its actions. All cluster states in which the node is in
+ * this state share the instance.
+ */
 final class CachedNode {
     final NodeState state;
     final long hash;
@@ -15,7 +18,7 @@ final class CachedNode {
     final boolean withinBounds;
 
     final Map<KernelAction, List<Outcome>> outcomes = new ConcurrentHashMap<>();
-    /** The possible requests, by the state of the application. */
+    /** The application requests that are possible at this node, cached by application state. */
     final Map<CheckerState, List<KernelAction>> asks = new ConcurrentHashMap<>();
 
     CachedNode(NodeState state, long hash, Object fact, boolean withinBounds) {
@@ -28,8 +31,8 @@ final class CachedNode {
     /**
      * An outcome of an action at this node.
      *
-     * @param step null if it does not change the memory of the checks
-     * @param remembered a cache of the checks' results, by their memory before the step
+     * @param step the step; null if it cannot change the checker state
+     * @param remembered the results of the checks, cached by the checker state before the step
      */
     record Outcome(
             CachedNode after,
@@ -37,8 +40,8 @@ final class CachedNode {
             Step step,
             String choice,
             BrokenProperty violation,
-            Map<CheckerState, Judged> remembered) {}
+            Map<CheckerState, CheckResult> remembered) {}
 
-    /** The memory of the checks after a step, and the violation; null if there is none. */
-    record Judged(CheckerState memory, BrokenProperty violation) {}
+    /** The checker state after a step, and the violation that the step caused (null if none). */
+    record CheckResult(CheckerState memory, BrokenProperty violation) {}
 }

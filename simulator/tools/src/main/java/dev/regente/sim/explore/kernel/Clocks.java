@@ -39,31 +39,34 @@ final class Clocks {
         this.driftNanos = jumpNanos / 1_000 * driftPpm / 1_000;
     }
 
-    /** The number of ways in which the clocks may jump. The bits of a way's index say which nodes are fast. */
-    int ways() {
+    /**
+     * Returns the number of possible outcomes of a clock jump. In the index of an outcome, bit i is set if the clock of
+     * node i runs fast.
+     */
+    int outcomeCount() {
         return driftNanos > 0 ? 1 << nodes.size() : 1;
     }
 
-    private static boolean isFast(int node, int way) {
-        return ((way >>> node) & 1) != 0;
+    private static boolean isFast(int node, int outcome) {
+        return ((outcome >>> node) & 1) != 0;
     }
 
-    long jumpNanos(int node, int way) {
-        return jumpNanos + (isFast(node, way) ? driftNanos : -driftNanos);
+    long jumpNanos(int node, int outcome) {
+        return jumpNanos + (isFast(node, outcome) ? driftNanos : -driftNanos);
     }
 
-    String words() {
+    String describeJump() {
         return "the clock jumps by " + jumpNanos / 1_000_000 + " ms";
     }
 
     /** Describes which clocks are fast; empty without drift. */
-    String choice(int way) {
+    String describeOutcome(int outcome) {
         if (driftNanos == 0) {
             return "";
         }
         List<NodeId> fast = new ArrayList<>();
         for (int node = 0; node < nodes.size(); node++) {
-            if (isFast(node, way)) {
+            if (isFast(node, outcome)) {
                 fast.add(nodes.get(node));
             }
         }

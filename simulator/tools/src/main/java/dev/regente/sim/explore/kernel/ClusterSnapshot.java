@@ -6,8 +6,8 @@ import java.util.List;
  * The state of a cluster at one moment. An exploration may begin with it instead of the start of the processes.
  *
  * @param nodes in the order of the cluster
- * @param messages the messages under way
- * @param memory the memory of the checks
+ * @param messages the messages in flight
+ * @param memory the state of the property checks; see {@link StateChecks}
  */
 public record ClusterSnapshot(List<NodeState> nodes, List<Sent> messages, Object memory) {
     /** Copies the lists. */
@@ -16,6 +16,6 @@ public record ClusterSnapshot(List<NodeState> nodes, List<Sent> messages, Object
         messages = List.copyOf(messages);
     }
 
-    /** A message under way between two nodes, counted from 0. */
+    /** A message in flight. Sender and receiver are zero-based node indexes. */
     public record Sent(int from, int to, Object message) {}
 }

@@ -7,12 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A counterexample with all its events and messages. The last turn causes the violation. Events have an order but no
- * time: in an exploration, clocks advance only by jumps.
+ * A counterexample with all its events and messages. The last turn (action) causes the violation. Events are ordered
+ * but have no time, because in an exploration clocks advance only by explicit jumps.
  *
  * @param nodes all nodes, in the order of configuration
  * @param begin the nodes before the first turn, in the same order
- * @param underWay the messages under way before the first turn
+ * @param underWay the messages in flight before the first turn
  */
 public record Counterexample(
         List<NodeId> nodes,
@@ -29,7 +29,7 @@ public record Counterexample(
     }
 
     /**
-     * A message.
+     * A message in flight.
      *
      * @param number unique in this counterexample, from 1, in the order of sending
      */
@@ -71,7 +71,7 @@ public record Counterexample(
 
     private static final class Numbering {
         private final KernelModel model;
-        /** The messages under way, oldest first; in a SET network, all that were sent. */
+        /** The messages in flight, oldest first. In a SET network, all messages that were ever sent. */
         private final List<UnderWay> waiting = new ArrayList<>();
 
         private long lastNumber;

@@ -18,7 +18,10 @@ public interface ExploredCluster {
     /** Creates a kernel for this node. */
     Kernel<?> kernel(NodeId node, boolean restarted);
 
-    /** Whether tests show that {@code save} and {@code restore} are complete. If not, each step checks them. */
+    /**
+     * Returns whether the kernel's {@code save} and {@code restore} are known to cover all its state. If not, the
+     * explorer verifies them at each step.
+     */
     default boolean isSaveTested() {
         return true;
     }
@@ -26,7 +29,10 @@ public interface ExploredCluster {
     /** The properties that must hold. */
     StateChecks checks();
 
-    /** Whether a kernel's state is within the bounds. Steps out of them are not explored, so none may lead back. */
+    /**
+     * Returns whether a kernel's state is within the bounds. States outside them are not explored, so a kernel that has
+     * left the bounds must never be able to return within them.
+     */
     default boolean isWithinBounds(Kernel<?> kernel) {
         return true;
     }

@@ -7,12 +7,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the initial state of an exploration. The start of the processes is not explored: its writes are durable and,
- * if the cluster demands it, its messages are delivered.
+ * Creates the initial state of an exploration. Process startup is not explored: its writes are made durable and, if the
+ * cluster asks for that, its messages are delivered.
  */
 record InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
     private static final int MAX_MESSAGES = 10_000;
-    /** The first time that clocks show. Not zero, to expose kernels in which a time of zero means "never". */
+    /** The initial clock value. It is not zero, in order to expose kernels that treat a time of zero as "never". */
     private static final long FIRST_NANOS = 1_000_000_000_000L;
 
     private int size() {
@@ -27,20 +27,20 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
         }
         SystemState state = state(
                 nodes,
-                MessagesUnderWay.none(network),
+                InFlightMessages.none(network),
                 CheckerState.of(cluster.checks().begin()));
         for (int node = 0; node < size(); node++) {
             if (!cluster.down().contains(cluster.nodes().get(node))) {
-                state = takeDurably(state, model.startAction(state, node));
+                state = applyAndSync(state, model.startAction(state, node));
             }
         }
         if (cluster.reportsLinks()) {
             state = connectAll(state);
         }
-        return (cluster.deliversStartMessages() ? deliverAll(state) : state).withNothingSpent();
+        return (cluster.deliversStartMessages() ? deliverAll(state) : state).withCountersReset();
     }
 
-    private SystemState state(CachedNode[] nodes, MessagesUnderWay messages, CheckerState checks) {
+    private SystemState state(CachedNode[] nodes, InFlightMessages messages, CheckerState checks) {
         return new SystemState(
                 nodes, messages, checks, CheckerState.of(cluster.application()), new byte[Bound.values().length]);
     }
@@ -52,7 +52,7 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
                 NodeState here = now.node(node).state;
                 boolean knows = ((here.links() >> peer) & 1) != 0;
                 if (node != peer && here.up() && now.node(peer).state.up() && !knows) {
-                    now = takeDurably(now, KernelAction.link(node, peer, true));
+                    now = applyAndSync(now, KernelAction.link(node, peer, true));
                 }
             }
         }
@@ -69,13 +69,13 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
             if (waiting.isEmpty()) {
                 break;
             }
-            now = takeDurably(now, KernelAction.of(Step.Kind.DELIVER, waiting.get(0)));
+            now = applyAndSync(now, KernelAction.of(Step.Kind.DELIVER, waiting.get(0)));
         }
         return now;
     }
 
     /** Returns the state after an action, with all writes durable. */
-    private SystemState takeDurably(SystemState state, KernelAction action) {
+    private SystemState applyAndSync(SystemState state, KernelAction action) {
         SystemState now = take(state, action);
         while (!now.node(action.node()).state.pending().isEmpty()) {
             now = take(now, KernelAction.of(Step.Kind.DURABLE, action.node(), 0));
@@ -102,6 +102,6 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
         List<Message> sent = snapshot.messages().stream()
                 .map(each -> model.message(each.from(), each.to(), each.message()))
                 .toList();
-        return state(nodes, MessagesUnderWay.none(network).with(sent), CheckerState.of(snapshot.memory()));
+        return state(nodes, InFlightMessages.none(network).with(sent), CheckerState.of(snapshot.memory()));
     }
 }

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The state space of a cluster of kernels within bounds. */
+/**
+ * The state space of a cluster of kernels within given bounds: its states, the actions possible in each, and their
+ * outcomes.
+ */
 @SuppressWarnings("EnumOrdinal") // limits are in an array by bound
 public final class KernelModel implements Model<SystemState> {
     private static final int MAX_NODES = 16;
@@ -35,7 +38,7 @@ public final class KernelModel implements Model<SystemState> {
     private final ThreadLocal<KernelRunner> runner;
     private final Map<Long, CachedNode> nodes = new ConcurrentHashMap<>();
     private final Map<Long, Message> messages = new ConcurrentHashMap<>();
-    /** Shares the equal parts of states, because most steps change only a small part. */
+    /** Interns the parts of kernel states to save memory, because most steps change only a small part. */
     private final Map<Value, Value> parts = new ConcurrentHashMap<>();
 
     private final AtomicLong outcomeCount = new AtomicLong();
@@ -170,7 +173,7 @@ public final class KernelModel implements Model<SystemState> {
                 actions.add(KernelAction.of(Step.Kind.WIPE, node, 0));
             }
             if (mayHappen(state, Bound.RETURNS)) {
-                // one record is the least: a disk without any is new
+                // A restored copy has at least one record: an empty disk counts as a new one.
                 int most = here.durable().values().stream()
                         .mapToInt(List::size)
                         .max()
@@ -225,7 +228,7 @@ public final class KernelModel implements Model<SystemState> {
         }
     }
 
-    /** Returns the start of a process, which is connected to all running nodes. */
+    /** Returns the action that starts a process on this node, connected to all running nodes. */
     KernelAction startAction(SystemState state, int node) {
         long connected = 0;
         for (int peer = 0; peer < size && cluster.reportsLinks(); peer++) {
@@ -241,13 +244,13 @@ public final class KernelModel implements Model<SystemState> {
         KernelAction action = (KernelAction) taken;
         List<Outcome<SystemState>> all = new ArrayList<>();
         if (action.kind() == Step.Kind.TICK) {
-            for (int way = 0; way < clocks.ways(); way++) {
-                all.add(new Outcome<>(afterJump(state, way), clocks.choice(way), null));
+            for (int way = 0; way < clocks.outcomeCount(); way++) {
+                all.add(new Outcome<>(afterJump(state, way), clocks.describeOutcome(way), null));
             }
             return all;
         }
         for (CachedNode.Outcome each : outcomes(state, action)) {
-            CachedNode.Judged judged = judge(state.checks, each);
+            CachedNode.CheckResult judged = judge(state.checks, each);
             BrokenProperty violation = each.violation() == null ? judged.violation() : each.violation();
             all.add(new Outcome<>(after(state, action, each, judged.memory()), each.choice(), violation));
         }
@@ -265,7 +268,7 @@ public final class KernelModel implements Model<SystemState> {
 
     private SystemState after(SystemState state, KernelAction action, CachedNode.Outcome outcome, CheckerState memory) {
         boolean received = action.kind() == Step.Kind.DELIVER && network != Network.SET;
-        MessagesUnderWay left =
+        InFlightMessages left =
                 received || action.kind() == Step.Kind.DROP ? state.messages.without(action.message()) : state.messages;
         return new SystemState(
                 state.nodesWith(action.node(), outcome.after()),
@@ -277,18 +280,21 @@ public final class KernelModel implements Model<SystemState> {
                 spent(state, action.kind().bound()));
     }
 
-    /** Counts an action, but only if it is limited: otherwise the count would make equal states differ. */
+    /**
+     * Returns the action counters after one more action under this bound. Unlimited actions are not counted, because
+     * the count would make otherwise equal states differ.
+     */
     private byte[] spent(SystemState state, Bound bound) {
-        return bound != null && limits[bound.ordinal()] > 0 ? state.spentWith(bound.ordinal()) : state.spent();
+        return bound != null && limits[bound.ordinal()] > 0 ? state.countersAfter(bound.ordinal()) : state.spent();
     }
 
-    private CachedNode.Judged judge(CheckerState memory, CachedNode.Outcome outcome) {
+    private CachedNode.CheckResult judge(CheckerState memory, CachedNode.Outcome outcome) {
         return outcome.step() == null
-                ? new CachedNode.Judged(memory, null)
+                ? new CachedNode.CheckResult(memory, null)
                 : outcome.remembered().computeIfAbsent(memory, before -> {
                     List<BrokenProperty> broken = new ArrayList<>();
                     Object after = checks.after(before.what(), outcome.step(), broken::add);
-                    return new CachedNode.Judged(CheckerState.of(after), broken.isEmpty() ? null : broken.get(0));
+                    return new CachedNode.CheckResult(CheckerState.of(after), broken.isEmpty() ? null : broken.get(0));
                 });
     }
 
@@ -339,7 +345,7 @@ public final class KernelModel implements Model<SystemState> {
     public String describe(SystemState state, Action taken) {
         KernelAction action = (KernelAction) taken;
         if (action.kind() == Step.Kind.TICK) {
-            return clocks.words();
+            return clocks.describeJump();
         }
         return cluster.nodes().get(action.node()) + " " + action.kind().words()
                 + detail(state.node(action.node()).state, action);

@@ -159,8 +159,8 @@ final class KernelRunner {
     }
 
     /**
-     * Returns a kernel that the caller must restore, unless the process is new. It is shared by the states of its node,
-     * if its {@code restore} is known to replace all that it had.
+     * Returns a kernel that the caller must restore, unless the process is new. The instance is reused for all states
+     * of its node if its {@code restore} is known to overwrite all its state.
      */
     @SuppressWarnings("unchecked") // kernels receive only messages of kernels of the same class
     private Kernel<Object> kernel(NodeId node, NodeState state) {

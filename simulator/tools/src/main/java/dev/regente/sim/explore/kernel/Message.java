@@ -1,6 +1,9 @@
 package dev.regente.sim.explore.kernel;
 
-/** A message under way between two nodes, which are counted from 0. Compared by its hash. */
+/**
+ * A message in flight between two nodes, which are given as zero-based indexes. Two messages are equal if their hashes
+ * are.
+ */
 record Message(int from, int to, Object content, String type, long hash) {
     @Override
     public boolean equals(Object other) {

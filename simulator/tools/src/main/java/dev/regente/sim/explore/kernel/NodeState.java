@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param up whether a process runs
  * @param life the number of processes started on this node so far
  * @param wipes the number of disks lost on this node so far
- * @param copies how often the disk of this node returned from an older copy
+ * @param copies how often the disk of this node was restored from an older copy
  * @param clock the local time in nanoseconds
  * @param kernel the saved state of the kernel; null if no process runs
  * @param timers the names of the running timers, sorted
@@ -74,8 +74,8 @@ public record NodeState(
     }
 
     /**
-     * Returns the state after the end of the process and the return of an older copy of the disk, in which each store has
-     * only its first records.
+     * Returns the state after a crash in which the disk is replaced by an older copy. Each store keeps only its first
+     * {@code records} records.
      */
     NodeState returned(int records) {
         Map<String, List<Value>> older = new TreeMap<>(durable);

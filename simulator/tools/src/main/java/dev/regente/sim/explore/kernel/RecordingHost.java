@@ -22,7 +22,10 @@ final class RecordingHost implements Host<Object> {
     final TreeSet<String> timers = new TreeSet<>();
     long tickets;
 
-    /** The value of each choice, set before the event. The next two lists have its number of values and its label. */
+    /**
+     * The value that each choice will return, set before the event. The two lists below hold each choice's number of
+     * possible values and its label.
+     */
     private final List<Integer> choices = new ArrayList<>();
 
     private final List<Integer> values = new ArrayList<>();

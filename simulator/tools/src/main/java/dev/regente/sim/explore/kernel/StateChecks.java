@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * The properties that must hold. Their memory is an immutable record and a part of the state: the more it holds, the
- * more states there are. Several threads call the methods at once.
+ * The properties that must hold during an exploration. Checks that depend on history keep it in their "memory", an
+ * immutable record that is part of the explored state, so a larger memory means more states. Implementations must be
+ * thread-safe.
  */
 public interface StateChecks {
     /** Returns the memory before the first step. */
@@ -25,7 +26,7 @@ public interface StateChecks {
     Object after(Object memory, Step step, Consumer<BrokenProperty> broken);
 
     /**
-     * Returns what {@link #judge} needs of a node; called once for each state of a node.
+     * Extracts the information about one node that {@link #judge} needs. Called once for each state of a node.
      *
      * @param kernel the node's kernel in this state; null if no process runs
      */
@@ -42,7 +43,10 @@ public interface StateChecks {
         return List.of();
     }
 
-    /** Returns what is violated if a run ends with this memory: no message, timer or write is left. */
+    /**
+     * Returns the properties that are violated if the run ends with this memory. A run ends when no message, timer or
+     * write is pending.
+     */
     default List<BrokenProperty> judgeEnd(Object memory) {
         return List.of();
     }

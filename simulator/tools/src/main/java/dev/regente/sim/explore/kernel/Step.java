@@ -44,7 +44,7 @@ public record Step(
 
     /** The kinds of actions. */
     public enum Kind {
-        /** A message is received and no longer under way. */
+        /** A message is received and removed from the network. */
         DELIVER("receives", null),
         /** A timer expires. */
         TIMER("timer", Bound.TIMERS),
@@ -56,13 +56,13 @@ public record Step(
         RESTART("restarts", Bound.RESTARTS),
         /** A process ends and its disk is lost. */
         WIPE("loses its disk", Bound.WIPES),
-        /** A process ends, and its disk returns from an older copy. */
+        /** A process ends, and its disk is restored from an older copy. */
         RETURN("returns from a copy", Bound.RETURNS),
         /** A connection opens or closes. */
         LINK("hears of a connection", Bound.LINKS),
         /** The application makes a request. */
         ASK("is asked", Bound.ASKS),
-        /** A message is received, and a copy of it stays under way. */
+        /** A message is received, and a copy of it stays in flight. */
         DUPLICATE("receives, and will again,", Bound.DUPLICATES),
         /** A message is lost. */
         DROP("never receives", Bound.LOSSES),

@@ -5,19 +5,19 @@ import java.util.Arrays;
 /** A state of the cluster. Immutable. */
 public final class SystemState {
     private final CachedNode[] nodes;
-    final MessagesUnderWay messages;
-    /** The memory of the checks. */
+    final InFlightMessages messages;
+    /** The history that the property checks keep; see {@link StateChecks}. */
     final CheckerState checks;
     /** The state of the application. */
     final CheckerState application;
-    /** For each bound, the number of actions that it limits so far. */
+    /** For each bound, how many of the actions that it limits have happened so far. */
     private final byte[] spent;
 
     final long hash;
 
     SystemState(
             CachedNode[] nodes,
-            MessagesUnderWay messages,
+            InFlightMessages messages,
             CheckerState checks,
             CheckerState application,
             byte... spent) {
@@ -41,12 +41,12 @@ public final class SystemState {
         return spent[bound];
     }
 
-    SystemState with(MessagesUnderWay others) {
+    SystemState with(InFlightMessages others) {
         return new SystemState(nodes, others, checks, application, spent);
     }
 
-    /** Returns a copy with all numbers of limited actions set to zero. */
-    SystemState withNothingSpent() {
+    /** Returns a copy in which all action counters are zero. */
+    SystemState withCountersReset() {
         return new SystemState(nodes, messages, checks, application, new byte[spent.length]);
     }
 
@@ -56,8 +56,8 @@ public final class SystemState {
         return changed;
     }
 
-    /** Returns the numbers of limited actions after one more. */
-    byte[] spentWith(int bound) {
+    /** Returns a copy of the action counters, with the counter of this bound incremented. */
+    byte[] countersAfter(int bound) {
         byte[] more = spent.clone();
         more[bound]++;
         return more;

@@ -1,6 +1,9 @@
 package dev.regente.sim.explore.search;
 
-/** An action that may happen in a state. The same action in another state is equal to it. */
+/**
+ * An action that may happen in a state, such as a delivery or a crash. Instances that represent the same action in
+ * different states must be equal.
+ */
 public interface Action {
     /** The node at which the action happens, from 0; -1 for all nodes. */
     int node();

@@ -62,17 +62,17 @@ public final class BreadthFirst<S> {
                         model.hash(state),
                         new Finding.Step<>(null, new Model.Outcome<>(state, "", null))));
             }
-            stopped = levels(workers);
+            stopped = searchLevels(workers);
         } catch (OutOfMemoryError e) {
             stopped = "memory ran out"; // more than was estimated; the results so far are correct
         }
         long left = stopped.isEmpty() ? 0 : level.size() - visited + next.size();
         List<Finding<S>> findings = new ArrayList<>();
-        found.values().forEach(each -> findings.add(path(starts, each)));
+        found.values().forEach(each -> findings.add(reconstructPath(starts, each)));
         return new SearchResult<>(generated, seen.size(), depth, stopped, left, monitor.nanos(), findings);
     }
 
-    private String levels(Workers workers) {
+    private String searchLevels(Workers workers) {
         while (!next.isEmpty()) {
             level = next;
             next = new ArrayList<>();
@@ -126,14 +126,14 @@ public final class BreadthFirst<S> {
     private void visit(Successor<S> successor) {
         Model.Outcome<S> outcome = successor.step().outcome();
         if (outcome.violation() != null) {
-            found(outcome.violation(), successor);
+            recordViolation(outcome.violation(), successor);
         } else if (seen.add(successor.hash(), successor.from())) {
-            model.check(outcome.state()).forEach(violation -> found(violation, successor));
+            model.check(outcome.state()).forEach(violation -> recordViolation(violation, successor));
             next.add(outcome.state());
         }
     }
 
-    private void found(BrokenProperty violation, Successor<S> successor) {
+    private void recordViolation(BrokenProperty violation, Successor<S> successor) {
         found.putIfAbsent(violation.property(), new Found<>(violation, successor.from(), successor.step()));
     }
 
@@ -142,7 +142,7 @@ public final class BreadthFirst<S> {
     }
 
     /** Reconstructs the path to a violation: back to the initial state by hashes, then forward by actions. */
-    private Finding<S> path(List<S> starts, Found<S> one) {
+    private Finding<S> reconstructPath(List<S> starts, Found<S> one) {
         if (one.last().action() == null) {
             return new Finding<>(one.violation(), one.last().outcome().state(), List.of());
         }

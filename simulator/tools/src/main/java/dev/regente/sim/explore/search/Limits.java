@@ -10,7 +10,7 @@ package dev.regente.sim.explore.search;
  * @param threads number of threads, which changes no result
  */
 public record Limits(int depth, long states, long bytes, long nanos, int threads) {
-    /** Half an hour, four fifths of the heap, all cores. */
+    /** Returns the default limits: half an hour, four fifths of the heap, and all cores. */
     public static Limits standard() {
         Runtime java = Runtime.getRuntime();
         return new Limits(
@@ -30,27 +30,27 @@ public record Limits(int depth, long states, long bytes, long nanos, int threads
     }
 
     /** Returns a copy with another depth. */
-    public Limits withDepth(int most) {
-        return new Limits(most, states, bytes, nanos, threads);
+    public Limits withDepth(int limit) {
+        return new Limits(limit, states, bytes, nanos, threads);
     }
 
     /** Returns a copy with another number of states. */
-    public Limits withStates(long most) {
-        return new Limits(depth, most, bytes, nanos, threads);
+    public Limits withStates(long limit) {
+        return new Limits(depth, limit, bytes, nanos, threads);
     }
 
     /** Returns a copy with another amount of memory. */
-    public Limits withBytes(long most) {
-        return new Limits(depth, states, most, nanos, threads);
+    public Limits withBytes(long limit) {
+        return new Limits(depth, states, limit, nanos, threads);
     }
 
     /** Returns a copy with another duration. */
-    public Limits withNanos(long most) {
-        return new Limits(depth, states, bytes, most, threads);
+    public Limits withNanos(long limit) {
+        return new Limits(depth, states, bytes, limit, threads);
     }
 
     /** Returns a copy with another number of threads. */
-    public Limits withThreads(int some) {
-        return new Limits(depth, states, bytes, nanos, some);
+    public Limits withThreads(int count) {
+        return new Limits(depth, states, bytes, nanos, count);
     }
 }

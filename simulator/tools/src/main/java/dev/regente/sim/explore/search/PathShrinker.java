@@ -25,7 +25,7 @@ public final class PathShrinker<S> {
         long begun = System.nanoTime();
         PathShrinker<S> shrinker = new PathShrinker<>(model, found);
         List<Finding.Step<S>> all =
-                shrinker.execute(shrinker.causes()).map(Finding::steps).orElse(found.steps());
+                shrinker.execute(shrinker.causalSteps()).map(Finding::steps).orElse(found.steps());
         return shrinker.execute(DeltaDebugging.minimize(
                         all,
                         steps -> System.nanoTime() - begun < nanos
@@ -34,7 +34,7 @@ public final class PathShrinker<S> {
     }
 
     /** Returns the steps on which the last one may depend: earlier ones at its node, at the sender, and so on. */
-    private List<Finding.Step<S>> causes() {
+    private List<Finding.Step<S>> causalSteps() {
         BitSet nodes = new BitSet();
         List<Finding.Step<S>> kept = new ArrayList<>();
         for (int i = found.steps().size() - 1; i >= 0; i--) {

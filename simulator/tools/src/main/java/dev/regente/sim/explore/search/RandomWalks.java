@@ -14,7 +14,10 @@ import java.util.function.Consumer;
 public final class RandomWalks<S> {
     private static final List<Strategy> IN_TURN = List.of(Strategy.PCT, Strategy.POS, Strategy.SWARM);
     private static final int WALKS_PER_ROUND = 32;
-    /** Short, because most violations appear early, and because a new walk leaves a dead end of the old one. */
+    /**
+     * The default number of steps in a walk. It is small because most violations appear early, and because starting a
+     * new walk escapes from dead ends.
+     */
     private static final int DEFAULT_LENGTH = 100;
 
     private static final int MAX_LENGTH = 10_000;

@@ -15,15 +15,18 @@ interface Scheduler {
     /** Creates a scheduler for a walk of at most {@code length} actions. */
     static Scheduler of(Strategy strategy, SplittableRandom random, int length) {
         return switch (strategy) {
-            case PCT -> new Priorities(random, length);
-            case POS -> new Sampling(random);
-            case SWARM -> new Swarm(random);
+            case PCT -> new PctScheduler(random, length);
+            case POS -> new PosScheduler(random);
+            case SWARM -> new SwarmScheduler(random);
             default -> throw new IllegalArgumentException(strategy.word() + " is not a random-walk strategy");
         };
     }
 
-    /** Each source has a random priority. At a few random steps, the source with the highest one gets the lowest. */
-    final class Priorities implements Scheduler {
+    /**
+     * Probabilistic concurrency testing: each action source has a random priority, and the highest runs first. At a few
+     * random steps, the highest source is demoted to the lowest priority.
+     */
+    final class PctScheduler implements Scheduler {
         private static final int MAX_CHANGES = 5;
 
         private final SplittableRandom random;
@@ -32,7 +35,7 @@ interface Scheduler {
         private int step;
         private int lowest;
 
-        Priorities(SplittableRandom random, int length) {
+        PctScheduler(SplittableRandom random, int length) {
             this.random = random;
             // violations may need early changes: all changes are in a first part of the walk, of random length
             int part = Math.max(2, length >> random.nextInt(6));
@@ -69,12 +72,14 @@ interface Scheduler {
         }
     }
 
-    /** Each action has a random priority, which is drawn again after an action at the same node. */
-    final class Sampling implements Scheduler {
+    /**
+     * Partial-order sampling: each action has a random priority, which is drawn again after an action at the same node.
+     */
+    final class PosScheduler implements Scheduler {
         private final SplittableRandom random;
         private final Map<Action, Long> priorities = new HashMap<>(); // never iterated: its order is undefined
 
-        Sampling(SplittableRandom random) {
+        PosScheduler(SplittableRandom random) {
             this.random = random;
         }
 
@@ -98,15 +103,18 @@ interface Scheduler {
         }
     }
 
-    /** Leaves out some kinds of actions, gives random weights to the others, and slows down one source in eight. */
-    final class Swarm implements Scheduler {
+    /**
+     * Swarm testing: disables some kinds of actions, gives random weights to the others, and slows down one source in
+     * eight.
+     */
+    final class SwarmScheduler implements Scheduler {
         private static final int NORMAL_SPEED = 16;
 
         private final SplittableRandom random;
         private final Map<Object, Integer> weights = new HashMap<>(); // never iterated: its order is undefined
         private final Map<Object, Boolean> slow = new HashMap<>(); // never iterated: its order is undefined
 
-        Swarm(SplittableRandom random) {
+        SwarmScheduler(SplittableRandom random) {
             this.random = random;
         }
 

@@ -48,8 +48,11 @@ final class StateTable {
         return 16L * hashes.length;
     }
 
-    /** The approximate memory after some thousand more states: while the table grows, the old one stays in memory. */
-    long bytesSoon() {
+    /**
+     * Returns the approximate memory needed for the next few thousand states. While the table is resized, both the old
+     * and the new arrays are in memory.
+     */
+    long projectedBytes() {
         return size > hashes.length / 2 ? 3 * bytes() : bytes();
     }
 

@@ -20,7 +20,10 @@ public enum Strategy {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the strategy with this name. Better strategies run in place of {@code dfs} and {@code uniform}. */
+    /**
+     * Returns the strategy with this name. The obsolete names {@code dfs} and {@code uniform} are mapped to {@link
+     * #BFS} and {@link #PORTFOLIO}.
+     */
     public static Strategy of(String word) {
         return switch (word) {
             case "bfs", "dfs" -> BFS;

@@ -5,7 +5,10 @@ import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.Explorable;
 import dev.regente.sim.explore.search.Model;
 
-/** The TLA+ specification of Chang and Roberts, whose numbers of states are known. */
+/**
+ * The Chang-Roberts ring election as its TLA+ specification defines it. Its state counts are known, so it serves as a
+ * reference for the explorer.
+ */
 public class ChangRobertsTla implements Explorable {
     @Override
     public String name() {

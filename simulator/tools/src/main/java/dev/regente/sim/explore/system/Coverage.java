@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * How much of a scenario a search covers.
+ * Describes which expectations of a scenario an exploration checks, and which parts of the scenario it ignores.
  *
  * @param checked the expectations that it checks
  * @param unchecked the other expectations, each with its key
@@ -40,7 +40,7 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
     static Coverage of(Scenario scenario, Bounds bounds, Predicate<Proposition> wanted) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean resized = bounds.get(Bound.NODES) > 0;
-        boolean calm = scenario.faults().isEmpty()
+        boolean faultFree = scenario.faults().isEmpty()
                 && bounds.network() != Network.SET
                 && Stream.of(
                                 Bound.CRASHES,
@@ -52,9 +52,9 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
                                 Bound.TICKS)
                         .allMatch(bound -> bounds.get(bound) == 0);
         Expect.Goals all = scenario.expect().at(cluster.safety());
-        // among other nodes, an expectation that names one has another meaning
-        Expect.Goals checked = ExpectedChecks.checkable(
-                all, wanted.and(what -> !resized || what.named().isEmpty()), calm);
+        // If --nodes resizes the cluster, expectations that name a node no longer apply.
+        Expect.Goals checked = ExpectationChecks.checkable(
+                all, wanted.and(what -> !resized || what.named().isEmpty()), faultFree);
         List<String> unchecked = new ArrayList<>();
         all.always().stream()
                 .filter(what -> !checked.always().contains(what))

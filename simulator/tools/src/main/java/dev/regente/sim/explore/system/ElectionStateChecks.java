@@ -23,23 +23,23 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The checks of {@link dev.regente.sim.election.ElectionChecks}, with the same names. Their memory is part of the
- * state: the process that held each term, and the nodes that claim to lead now.
+ * The explorer's version of {@link dev.regente.sim.election.ElectionChecks}, with the same property names. It
+ * remembers, as part of the explored state, which process held each term and which nodes currently claim to lead.
  *
  * <p>{@code one-leader-at-a-time} is checked by {@code isLeader()} at level leased, by the notices at level classic,
  * and not at level tokens, which does not promise it.
  *
  * @param expected the properties to report first, if one step violates several
  */
-public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) implements StateChecks {
-    /** The promise about two leaders at one instant. */
-    public enum AtOnce {
-        /** None: tokens distinguish the leaders. */
+public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> expected) implements StateChecks {
+    /** What the safety level guarantees about two leaders at the same instant. */
+    public enum Exclusivity {
+        /** No guarantee: leaders may overlap, and fencing tokens tell them apart. */
         NOT_PROMISED,
         /** {@code isLeader()} is never true on two nodes. */
         LEASED,
         /** Two nodes never claim to lead. */
-        STYLED
+        SELF_DECLARED
     }
 
     /** The process that held a token. */
@@ -56,7 +56,7 @@ public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) imp
     boolean covers(Proposition what) {
         return what.isCheck()
                 && (ALWAYS.contains(what.name())
-                        || (what.name().equals("one-leader-at-a-time") && atOnce != AtOnce.NOT_PROMISED));
+                        || (what.name().equals("one-leader-at-a-time") && exclusivity != Exclusivity.NOT_PROMISED));
     }
 
     @Override
@@ -103,7 +103,7 @@ public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) imp
         for (Notice notice : step.notices()) {
             if (notice instanceof ElectionNotice.Elected elected) {
                 List<BrokenProperty> found = new ArrayList<>();
-                elected(new Holder(node, step.after().life()), elected.token(), now, found::add);
+                recordElection(new Holder(node, step.after().life()), elected.token(), now, found::add);
                 found.sort(Comparator.comparing(each ->
                         expected.stream().noneMatch(what -> what.toString().equals(each.property()))));
                 found.forEach(broken);
@@ -116,14 +116,14 @@ public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) imp
         return now;
     }
 
-    private void elected(Holder holder, long token, Memory now, Consumer<BrokenProperty> broken) {
+    private void recordElection(Holder holder, long token, Memory now, Consumer<BrokenProperty> broken) {
         NodeId node = holder.node();
         Long before = now.open().put(node, token);
         if (before != null) {
             broken.accept(new BrokenProperty(
                     "paired-notices", node + ": elected " + token + " while it still holds " + before));
         }
-        if (atOnce == AtOnce.STYLED && now.open().size() > 1) {
+        if (exclusivity == Exclusivity.SELF_DECLARED && now.open().size() > 1) {
             broken.accept(new BrokenProperty("one-leader-at-a-time", now.open().keySet() + " lead"));
         }
         if (token == 0) {
@@ -133,7 +133,7 @@ public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) imp
             if (other == token && !theirs.equals(holder)) {
                 broken.accept(new BrokenProperty(
                         "one-leader-per-term", "term " + token + " is held by " + holder + " and by " + theirs));
-            } else if (other >= token && (theirs.node().equals(node) || atOnce == AtOnce.LEASED)) {
+            } else if (other >= token && (theirs.node().equals(node) || exclusivity == Exclusivity.LEASED)) {
                 broken.accept(new BrokenProperty(
                         "tokens-only-grow", node + ": token " + token + " after " + other + " of " + theirs.node()));
             }
@@ -144,7 +144,7 @@ public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) imp
     /** Whether {@code isLeader()} is true on this node. */
     @Override
     public Object fact(NodeState node, Kernel<?> kernel) {
-        return atOnce == AtOnce.LEASED && ElectionChecks.isLeader(kernel, node.clock());
+        return exclusivity == Exclusivity.LEASED && ElectionChecks.isLeader(kernel, node.clock());
     }
 
     @Override

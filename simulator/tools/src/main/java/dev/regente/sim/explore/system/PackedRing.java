@@ -91,7 +91,7 @@ public final class PackedRing implements Model<Long> {
         return state >>> 8 * id & 15;
     }
 
-    private static long moved(long state, int id, long place) {
+    private static long withIdAt(long state, int id, long place) {
         return state & ~(15L << 8 * id) | place << 8 * id;
     }
 
@@ -107,7 +107,7 @@ public final class PackedRing implements Model<Long> {
         return state >>> 8 * node + 6 & 3;
     }
 
-    private static long become(long state, int node, long role) {
+    private static long withRole(long state, int node, long role) {
         return state & ~(3L << 8 * node + 6) | role << 8 * node + 6;
     }
 
@@ -131,7 +131,7 @@ public final class PackedRing implements Model<Long> {
                 for (int node = 0; node < nodes; node++) {
                     boolean starts = (starters >> node & 1) != 0;
                     state |= (starts ? 1L : 0L) << 8 * node + 5;
-                    state = become(state, node, starts ? CANDIDATE : LOST);
+                    state = withRole(state, node, starts ? CANDIDATE : LOST);
                 }
                 all.add(state);
             }
@@ -163,7 +163,7 @@ public final class PackedRing implements Model<Long> {
         long after;
         if (id == Move.NONE) {
             long begun = state | 1L << 8 * node + 4;
-            after = isStarter(state, node) ? moved(begun, node, nextPlace(node)) : begun;
+            after = isStarter(state, node) ? withIdAt(begun, node, nextPlace(node)) : begun;
         } else {
             after = received(state, node, id);
         }
@@ -172,13 +172,13 @@ public final class PackedRing implements Model<Long> {
 
     private long received(long state, int node, int id) {
         if (role(state, node) == LOST) {
-            return moved(state, id, nextPlace(node));
+            return withIdAt(state, id, nextPlace(node));
         }
         if (isBetter(state, id, node)) {
-            return become(moved(state, id, nextPlace(node)), node, LOST);
+            return withRole(withIdAt(state, id, nextPlace(node)), node, LOST);
         }
-        long swallowed = moved(state, id, 0);
-        return id == node ? become(swallowed, node, WON) : swallowed;
+        long swallowed = withIdAt(state, id, 0);
+        return id == node ? withRole(swallowed, node, WON) : swallowed;
     }
 
     /** Returns the winner, from 1; 0 if there is none. */
@@ -207,7 +207,7 @@ public final class PackedRing implements Model<Long> {
         return List.of();
     }
 
-    /** An invertible function: two states never have the same hash. */
+    /** Returns a collision-free hash: the mixing function is invertible. */
     @Override
     public long hash(Long state) {
         return SplitMix64.mix(state + SplitMix64.GAMMA);

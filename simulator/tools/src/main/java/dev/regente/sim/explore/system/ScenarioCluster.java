@@ -16,7 +16,7 @@ import dev.regente.sim.election.MemberOperator;
 import dev.regente.sim.explore.kernel.ExploredCluster;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
-import dev.regente.sim.explore.system.ElectionStateChecks.AtOnce;
+import dev.regente.sim.explore.system.ElectionStateChecks.Exclusivity;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
@@ -26,7 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** The cluster of a scenario. */
+/** Adapts a scenario to the explorer: creates its kernels, its property checks and its application requests. */
 final class ScenarioCluster implements ExploredCluster {
     private final Scenario scenario;
     private final Program program;
@@ -57,10 +57,11 @@ final class ScenarioCluster implements ExploredCluster {
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
         this.connected = !program.connections(first, nodes()).isEmpty();
-        AtOnce atOnce = !confirms
-                ? AtOnce.STYLED
-                : scenario.cluster().safety().equals("leased") ? AtOnce.LEASED : AtOnce.NOT_PROMISED;
-        this.checks = ExpectedChecks.of(new ElectionStateChecks(atOnce, goals.always()), goals, nodes(), this::type);
+        Exclusivity exclusivity = !confirms
+                ? Exclusivity.SELF_DECLARED
+                : scenario.cluster().safety().equals("leased") ? Exclusivity.LEASED : Exclusivity.NOT_PROMISED;
+        this.checks =
+                ExpectationChecks.of(new ElectionStateChecks(exclusivity, goals.always()), goals, nodes(), this::type);
     }
 
     private Program program() {
@@ -72,7 +73,9 @@ final class ScenarioCluster implements ExploredCluster {
         return part;
     }
 
-    /** Whether a majority or a register confirms each leader; textbook algorithms elect without confirmation. */
+    /**
+     * Returns whether a majority or a lease store confirms each leader. Textbook algorithms elect without confirmation.
+     */
     boolean confirms() {
         return confirms;
     }
@@ -137,7 +140,10 @@ final class ScenarioCluster implements ExploredCluster {
         return confirms;
     }
 
-    /** Returns hand-offs: to any node, and to each other node. If the scenario changes its members, returns such changes instead. */
+    /**
+     * Returns the possible leadership transfers: one without a target, and one to each other node. If the scenario
+     * changes the membership, returns membership changes instead.
+     */
     @Override
     public List<Asking> asks(Object application, int node, NodeState state) {
         List<Asking> all = new ArrayList<>();
@@ -156,7 +162,10 @@ final class ScenarioCluster implements ExploredCluster {
         return all;
     }
 
-    /** Returns the members that a leader may be asked for: the voters of any fault of the scenario, while the other nodes observe. */
+    /**
+     * Returns the memberships that a leader may be asked to change to. Each has the voters of one membership fault in
+     * the scenario, and all other nodes as observers.
+     */
     private List<List<Configuration.Member>> nextMembers(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {
             return List.of();

@@ -16,8 +16,8 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 
 /**
- * Creates the state spaces of scenarios. The nodes, the algorithm, the safety level and the rules left out are those of
- * the scenario; the bounds replace its faults, network and end.
+ * Creates the explorer's state space for a scenario. The nodes, algorithm, safety level and disabled rules come from
+ * the scenario. Its faults, network and duration are replaced by the bounds.
  */
 public final class ScenarioModels {
     private ScenarioModels() {}
@@ -81,7 +81,7 @@ public final class ScenarioModels {
             throw new ScenarioException("--nodes and --without cannot be used with a recorded run, which fixes both");
         }
         ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1, goals);
-        ClusterSnapshot moment = RunMoment.of(file, atNanos, cluster);
+        ClusterSnapshot moment = RunSnapshotter.of(file, atNanos, cluster);
         int reached = highestTerm(moment);
         if (!bounds.numbers().containsKey(Bound.TERMS)) {
             return model(file.scenario(), bounds.with(Bound.TERMS, reached + 1), goals, moment);

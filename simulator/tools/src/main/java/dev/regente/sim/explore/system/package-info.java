@@ -1,2 +1,2 @@
-/** The explorable systems of the simulator: packed models, and scenarios. */
+/** The systems that the explorer can search: scenarios, and hand-written models whose state is packed into bits. */
 package dev.regente.sim.explore.system;

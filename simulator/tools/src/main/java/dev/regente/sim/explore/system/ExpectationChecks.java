@@ -20,12 +20,12 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Adds the expectations of a scenario to the checks of an election. As in a simulated run, they are evaluated on what
- * the nodes have published. That is part of the state only if an expectation needs it.
+ * Adds a scenario's expectations to the checks of an election. As in a simulated run, they are evaluated on the notices
+ * that nodes have published. That information becomes part of the explored state only if an expectation needs it.
  */
-final class ExpectedChecks implements StateChecks {
+final class ExpectationChecks implements StateChecks {
 
-    private static final Set<String> ABOUT_STATES = Set.of(
+    private static final Set<String> STATE_PROPOSITIONS = Set.of(
             "leads",
             "follows",
             "disagree",
@@ -40,16 +40,16 @@ final class ExpectedChecks implements StateChecks {
             "dead-leader-followed",
             "lead-without-term",
             "lead-without-end");
-    private static final Set<String> ABOUT_STEPS = Set.of("elected", "revoked", "sent", "leader-changes");
+    private static final Set<String> STEP_PROPOSITIONS = Set.of("elected", "revoked", "sent", "leader-changes");
     private static final long NO_END = Long.MAX_VALUE;
 
     /** What a running process has published; its leader is 0 for none, and its token is -1 unless it is elected. */
     private record View(int leader, long token, long untilNanos) {}
 
     /**
-     * The memory of the election's checks, and that of the expectations.
+     * The history kept by the election checks and by the expectations.
      *
-     * @param elections counted only as far as an expectation asks
+     * @param elections the number of elections, capped at the largest count that an expectation mentions
      * @param failed the expectations that a step has violated
      * @param waiting the goals of {@code eventually} that have not been true yet
      */
@@ -65,7 +65,7 @@ final class ExpectedChecks implements StateChecks {
     private final Function<Object, String> types;
     private final int countedElections;
 
-    private ExpectedChecks(
+    private ExpectationChecks(
             ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
         this.election = election;
         this.goals = goals;
@@ -87,25 +87,25 @@ final class ExpectedChecks implements StateChecks {
      */
     static StateChecks of(
             ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
-        ExpectedChecks checks = new ExpectedChecks(election, goals, nodes, types);
+        ExpectationChecks checks = new ExpectationChecks(election, goals, nodes, types);
         return checks.always.isEmpty() && goals.eventually().isEmpty() ? election : checks;
     }
 
     /**
-     * Returns the wanted goals that have a meaning without time.
+     * Returns those of the wanted goals that can be checked without a notion of time.
      *
-     * @param calm whether no faults happen, so that a run must reach the goals of {@code eventually} before it ends
+     * @param faultFree whether no faults happen, so that a run must reach the goals of {@code eventually} before it ends
      */
-    static Expect.Goals checkable(Expect.Goals all, Predicate<Proposition> wanted, boolean calm) {
+    static Expect.Goals checkable(Expect.Goals all, Predicate<Proposition> wanted, boolean faultFree) {
         List<Proposition> always = all.always().stream()
                 .filter(wanted)
-                .filter(what -> ABOUT_STATES.contains(what.name())
-                        || (what.negated() ? ABOUT_STEPS : ElectionStateChecks.ALWAYS).contains(what.name()))
+                .filter(what -> STATE_PROPOSITIONS.contains(what.name())
+                        || (what.negated() ? STEP_PROPOSITIONS : ElectionStateChecks.ALWAYS).contains(what.name()))
                 .toList();
         List<Expect.Eventually> eventually = all.eventually().stream()
-                .filter(goal -> calm
+                .filter(goal -> faultFree
                         && wanted.test(goal.what())
-                        && ABOUT_STATES.contains(goal.what().name()))
+                        && STATE_PROPOSITIONS.contains(goal.what().name()))
                 .toList();
         return new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of());
     }
@@ -166,7 +166,7 @@ final class ExpectedChecks implements StateChecks {
         return view;
     }
 
-    /** Whether a step does what a negated proposition forbids. */
+    /** Returns whether the event that a proposition describes happens in this step. */
     private boolean happens(Proposition what, Step step, int elections) {
         return switch (what.name()) {
             case "elected" -> publishes(step, ElectionNotice.Elected.class, what.node(0));
@@ -199,7 +199,7 @@ final class ExpectedChecks implements StateChecks {
                 && ((Fact) facts.get(nodes.indexOf(node))).clock()
                         < now.views().get(node).untilNanos();
         for (Proposition what : always) {
-            if (ABOUT_STATES.contains(what.name())
+            if (STATE_PROPOSITIONS.contains(what.name())
                     ? !holds(what, now.views(), leads)
                     : now.failed().contains(what.toString())) {
                 broken.add(new BrokenProperty(what.toString(), "must always hold"));

@@ -21,14 +21,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Captures a moment of a recorded run, with which an exploration can begin: all that may follow is explored. */
-final class RunMoment implements Checker {
+/**
+ * Replays a recorded run up to a given time and takes a snapshot of the cluster, from which an exploration can start.
+ */
+final class RunSnapshotter implements Checker {
     private final StateChecks checks;
     private final Map<NodeId, List<NodeState.Write>> pending = new TreeMap<>();
     private final Map<NodeId, Long> tickets = new TreeMap<>();
     private Object memory;
 
-    private RunMoment(StateChecks checks) {
+    private RunSnapshotter(StateChecks checks) {
         this.checks = checks;
         this.memory = checks.begin();
     }
@@ -37,7 +39,7 @@ final class RunMoment implements Checker {
      * Replays the run up to this moment and returns a snapshot.
      */
     static ClusterSnapshot of(RunFile file, long atNanos, ScenarioCluster cluster) {
-        RunMoment moment = new RunMoment(cluster.checks());
+        RunSnapshotter moment = new RunSnapshotter(cluster.checks());
         Simulation simulation = new ScenarioRun(file.scenario()).prepare(Choices.replay(file.choices()));
         simulation.watch(moment);
         while (simulation.step(atNanos)) {
@@ -93,7 +95,7 @@ final class RunMoment implements Checker {
         List<NodeId> nodes = simulation.nodes();
         List<ClusterSnapshot.Sent> messages = new ArrayList<>();
         Map<NodeId, List<String>> timers = new TreeMap<>();
-        // events that a pause or a blocked link holds up may happen from here on, too
+        // Events delayed by a pause or a blocked link are also possible from this snapshot on.
         List<Waiting> waiting = new ArrayList<>(simulation.stalledList());
         waiting.addAll(simulation.waitingList());
         for (Waiting each : waiting) {

@@ -1,7 +1,7 @@
 package dev.regente.sim.experiment;
 
-import static dev.regente.sim.experiment.PaperWorld.MILLI;
-import static dev.regente.sim.experiment.PaperWorld.range;
+import static dev.regente.sim.experiment.IdealCluster.MILLI;
+import static dev.regente.sim.experiment.IdealCluster.range;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Compares theory and simulation of randomized elections: nodes without ids, and split votes. */
-record ChanceTheory(Comparison table, long seed, int runs) {
+record RandomizedElectionTheory(Comparison table, long seed, int runs) {
     private static final String ITAI_RODEH = "itai-rodeh-synchronous";
     private static final String VOLUNTEERS = "volunteers";
     private static final String RAFT = "raft-like";
@@ -31,42 +31,42 @@ record ChanceTheory(Comparison table, long seed, int runs) {
         table.section("Nodes without ids");
         for (int n : new int[] {3, 4, 5, 6, 8}) {
             for (int k : new int[] {2, 3, 4, 8}) {
-                Sample rounds =
-                        rounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.LARGEST_UNIQUE, k));
+                Sample rounds = sampleRounds(
+                        n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.LARGEST_UNIQUE, k));
                 table.of(ITAI_RODEH, n).mean("numbers 1.." + k + ": mean rounds", Theory.itaiRodehRounds(n, k), rounds);
             }
         }
         for (int n : new int[] {2, 3, 4, 5, 8, 10, 16}) {
-            Sample rounds = rounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2));
+            Sample rounds = sampleRounds(n, setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2));
             table.of(VOLUNTEERS, n).mean("mean rounds", Theory.volunteerRounds(n), rounds);
         }
         table.section("Raft: votes that split, and times");
         for (int[] nd : new int[][] {{3, 1}, {5, 1}, {5, 2}, {7, 1}, {7, 3}, {9, 2}, {9, 3}, {9, 4}}) {
             for (double latency : new double[] {0.05, 0.1, 0.2}) {
-                split(nd[0], nd[1], latency);
+                compareSplitVotes(nd[0], nd[1], latency);
             }
         }
         for (int n : new int[] {3, 5, 7, 9}) {
-            PaperWorld world = PaperWorld.of(RAFT, n).down(List.of(n)).starters(List.of(1));
+            IdealCluster world = IdealCluster.of(RAFT, n).down(List.of(n)).starters(List.of(1));
             double sent =
-                    world.times(Latency.fixed(MILLI), 100 * MILLI).run(seed).total();
+                    world.times(Latency.fixed(MILLI), 100 * MILLI).run(seed).totalMessages();
             table.of(RAFT, n).exact("one down, no split: 3n-4 messages", 3 * n - 4, sent);
         }
         table.section("Viewstamped replication: the view change");
         for (int n : new int[] {3, 5, 7, 9, 16, 33}) {
-            Measured run = PaperWorld.of(VIEW_CHANGE, n)
+            Measured run = IdealCluster.of(VIEW_CHANGE, n)
                     .down(List.of(1))
                     .starters(List.of(n))
                     .run(seed);
             int messages = (n - 1) * (n - 1) + 2 * n - 3;
-            table.of(VIEW_CHANGE, n).exact("leader down: (n-1)^2 + 2n-3 messages", messages, run.total());
+            table.of(VIEW_CHANGE, n).exact("leader down: (n-1)^2 + 2n-3 messages", messages, run.totalMessages());
             table.of(VIEW_CHANGE, n).exact("leader down: the next one leads", 2, run.number("finalLeader"));
         }
     }
 
-    private Sample rounds(int n, Function<Setting, Kernel<?>> kernel) {
+    private Sample sampleRounds(int n, Function<Setting, Kernel<?>> kernel) {
         SimulatedAlgorithm algorithm = new PaperAlgorithm("rounds", "rounds", Map.of(), true, true, kernel);
-        Scenario scenario = PaperWorld.of("rounds", n).scenario();
+        Scenario scenario = IdealCluster.of("rounds", n).scenario();
         Sample rounds = new Sample();
         for (int i = 0; i < runs; i++) {
             Simulation run =
@@ -79,10 +79,11 @@ record ChanceTheory(Comparison table, long seed, int runs) {
     }
 
     /** Measures how often Raft's first term has no leader, because votes were split. Timeouts are 1 to 2 units. */
-    private void split(int n, int down, double latency) {
+    private void compareSplitVotes(int n, int down, double latency) {
         long unit = 1_000 * MILLI;
-        PaperWorld world =
-                PaperWorld.of(RAFT, n).down(range(n - down + 1, n)).times(Latency.fixed((long) (latency * unit)), unit);
+        IdealCluster world = IdealCluster.of(RAFT, n)
+                .down(range(n - down + 1, n))
+                .times(Latency.fixed((long) (latency * unit)), unit);
         long splits = 0;
         Sample elected = new Sample();
         for (int i = 0; i < runs; i++) {

@@ -6,10 +6,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /** Parses the point at which a replay stops: a time, an event, the start of a term, or a violation. */
-public final class StopAt {
+public final class StopCondition {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,15}");
 
-    private StopAt() {}
+    private StopCondition() {}
 
     /** Returns a condition on the current event: {@code 3.5s}, {@code 812}, {@code term=4} or {@code violation}. */
     public static Predicate<Stepper> parse(String text) {

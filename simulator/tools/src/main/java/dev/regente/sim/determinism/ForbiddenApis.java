@@ -4,13 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Lists what a kernel must not use, and what to use instead. */
-final class Forbidden {
+/**
+ * The JDK APIs that a kernel must not use because they make runs non-deterministic, each with advice on what to use
+ * instead.
+ */
+final class ForbiddenApis {
     private static final String TIME = "use host.now(), or a timer";
-    private static final String CHANCE = "use host.choose(label, n), or the range of a timer";
+    private static final String RANDOMNESS = "use host.choose(label, n), or the range of a timer";
     static final String THREADS =
             "do not use threads or locks: handlers run one at a time; publish a notice to reach other kernels";
-    private static final String OUTSIDE = "use host.persist for durable state, and host.explain for log output";
+    private static final String IO = "use host.persist for durable state, and host.explain for log output";
     private static final String IDENTITY = "it differs from launch to launch: compare and order by content";
     static final String ORDER = "its order differs from launch to launch: use TreeMap, TreeSet or a list";
     private static final String REFLECTION = "do not use reflection: its order and its results vary";
@@ -21,16 +24,19 @@ final class Forbidden {
     private static final List<Rule> RULES = List.of(
             rule("java/lang/System", "nanoTime|currentTimeMillis", TIME),
             rule("java/lang/System", "identityHashCode", IDENTITY),
-            rule("java/lang/System", "out|err|in|getenv|getProperty|console|exit|load.*", OUTSIDE),
+            rule("java/lang/System", "out|err|in|getenv|getProperty|console|exit|load.*", IO),
             rule("java/lang/Object", "hashCode", IDENTITY),
             rule("java/lang/Object", "wait|notify|notifyAll", THREADS),
-            rule("java/lang/Math|java/lang/StrictMath", "random", CHANCE),
+            rule("java/lang/Math|java/lang/StrictMath", "random", RANDOMNESS),
             rule("java/time/.*", "now|system.*|tick.*", TIME),
             rule("java/util/(Date|Calendar|GregorianCalendar)", "<init>|getInstance", TIME),
-            rule("java/util/(Random|SplittableRandom)|java/util/random/.*|java/security/SecureRandom", ".*", CHANCE),
-            rule("java/util/concurrent/ThreadLocalRandom", ".*", CHANCE),
-            rule("java/util/UUID", "randomUUID", CHANCE),
-            rule("java/util/Collections", "shuffle", CHANCE),
+            rule(
+                    "java/util/(Random|SplittableRandom)|java/util/random/.*|java/security/SecureRandom",
+                    ".*",
+                    RANDOMNESS),
+            rule("java/util/concurrent/ThreadLocalRandom", ".*", RANDOMNESS),
+            rule("java/util/UUID", "randomUUID", RANDOMNESS),
+            rule("java/util/Collections", "shuffle", RANDOMNESS),
             rule(
                     "java/lang/Thread.*|java/lang/InheritableThreadLocal|java/lang/Process.*|java/lang/Runtime",
                     ".*",
@@ -41,9 +47,9 @@ final class Forbidden {
             rule(
                     "java/io/(File|FileReader|FileWriter|FileInputStream|FileOutputStream|RandomAccessFile|PrintStream)",
                     ".*",
-                    OUTSIDE),
-            rule("java/nio/(file|channels)/.*|java/net/.*|javax/net/.*|java/sql/.*|java/rmi/.*", ".*", OUTSIDE),
-            rule("java/util/logging/.*|org/slf4j/.*|org/apache/logging/.*", ".*", OUTSIDE),
+                    IO),
+            rule("java/nio/(file|channels)/.*|java/net/.*|javax/net/.*|java/sql/.*|java/rmi/.*", ".*", IO),
+            rule("java/util/logging/.*|org/slf4j/.*|org/apache/logging/.*", ".*", IO),
             rule("java/lang/reflect/.*|java/lang/invoke/MethodHandles.*", ".*", REFLECTION),
             rule("java/lang/Class", "forName|get(Declared)?(Methods?|Fields?|Constructors?)|newInstance", REFLECTION),
             rule(
@@ -57,14 +63,14 @@ final class Forbidden {
 
     private static final String AT_MOST_ONE_PAIR = "\\((Ljava/lang/Object;Ljava/lang/Object;)?\\).*";
 
-    private Forbidden() {}
+    private ForbiddenApis() {}
 
     private static Rule rule(String owner, String member, String instead) {
         return new Rule(Pattern.compile(owner), Pattern.compile(member), instead);
     }
 
     /** Returns what to use instead of this method or field; empty if it is allowed. */
-    static Optional<String> instead(String owner, String member) {
+    static Optional<String> adviceFor(String owner, String member) {
         for (Rule rule : RULES) {
             if (rule.owner().matcher(owner).matches()
                     && rule.member().matcher(member).matches()) {

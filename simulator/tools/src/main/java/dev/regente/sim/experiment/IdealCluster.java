@@ -13,13 +13,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * A cluster as papers assume it: no failure detector, a delay of one millisecond for each message, and a timeout of
- * three milliseconds.
+ * A cluster under the idealized assumptions of the literature: no failure detector, a delay of one millisecond for each
+ * message, and a timeout of three milliseconds.
  *
  * @param ids the ids of the nodes; in rings, in the direction of the messages
  * @param starters the nodes that start an election at time 0; null for the default of the algorithm, mostly all
  */
-record PaperWorld(
+record IdealCluster(
         String algorithm,
         List<Integer> ids,
         List<Integer> down,
@@ -29,12 +29,12 @@ record PaperWorld(
     static final long MILLI = 1_000_000;
     private static final SystemUnderTest SYSTEM = SystemUnderTest.named("election");
 
-    static PaperWorld of(String algorithm, List<Integer> ids) {
-        return new PaperWorld(algorithm, ids, List.of(), null, Latency.fixed(MILLI), 3 * MILLI);
+    static IdealCluster of(String algorithm, List<Integer> ids) {
+        return new IdealCluster(algorithm, ids, List.of(), null, Latency.fixed(MILLI), 3 * MILLI);
     }
 
     /** Creates a cluster of the nodes 1 to {@code n}. */
-    static PaperWorld of(String algorithm, int n) {
+    static IdealCluster of(String algorithm, int n) {
         return of(algorithm, range(1, n));
     }
 
@@ -42,16 +42,16 @@ record PaperWorld(
         return IntStream.rangeClosed(from, to).boxed().toList();
     }
 
-    PaperWorld down(List<Integer> nodes) {
-        return new PaperWorld(algorithm, ids, nodes, starters, latency, timeoutNanos);
+    IdealCluster down(List<Integer> nodes) {
+        return new IdealCluster(algorithm, ids, nodes, starters, latency, timeoutNanos);
     }
 
-    PaperWorld starters(List<Integer> nodes) {
-        return new PaperWorld(algorithm, ids, down, nodes, latency, timeoutNanos);
+    IdealCluster starters(List<Integer> nodes) {
+        return new IdealCluster(algorithm, ids, down, nodes, latency, timeoutNanos);
     }
 
-    PaperWorld times(Latency delay, long timeout) {
-        return new PaperWorld(algorithm, ids, down, starters, delay, timeout);
+    IdealCluster times(Latency delay, long timeout) {
+        return new IdealCluster(algorithm, ids, down, starters, delay, timeout);
     }
 
     private static List<NodeId> nodes(List<Integer> numbers) {

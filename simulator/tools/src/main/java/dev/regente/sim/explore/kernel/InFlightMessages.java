@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages under way. Immutable and sorted, so that equal messages make equal states: by receiver, then by hash or,
- * in a FIFO network, by sender and order of sending.
+ * The messages in flight. The collection is immutable and sorted, so that equal sets of messages give equal states. It
+ * is sorted by receiver and then by hash; in a FIFO network, by receiver, sender and order of sending.
  */
-final class MessagesUnderWay {
+final class InFlightMessages {
     private static final int SPARE_CAPACITY = 16;
 
     private final Network network;
     private final Message[] all;
     final long hash;
 
-    private MessagesUnderWay(Network network, Message... all) {
+    private InFlightMessages(Network network, Message... all) {
         this.network = network;
         this.all = all;
         long sum = all.length;
@@ -25,11 +25,11 @@ final class MessagesUnderWay {
         this.hash = sum;
     }
 
-    static MessagesUnderWay none(Network network) {
-        return new MessagesUnderWay(network);
+    static InFlightMessages none(Network network) {
+        return new InFlightMessages(network);
     }
 
-    MessagesUnderWay with(List<Message> sent) {
+    InFlightMessages with(List<Message> sent) {
         if (sent.isEmpty()) {
             return this;
         }
@@ -45,7 +45,7 @@ final class MessagesUnderWay {
                 more.add(at, message);
             }
         }
-        return new MessagesUnderWay(network, more.toArray(Message[]::new));
+        return new InFlightMessages(network, more.toArray(Message[]::new));
     }
 
     private boolean isBefore(Message one, Message other) {
@@ -56,13 +56,16 @@ final class MessagesUnderWay {
     }
 
     /** Returns the messages without the first one that is equal to this. */
-    MessagesUnderWay without(Message message) {
+    InFlightMessages without(Message message) {
         List<Message> less = new ArrayList<>(List.of(all));
         less.remove(message);
-        return new MessagesUnderWay(network, less.toArray(Message[]::new));
+        return new InFlightMessages(network, less.toArray(Message[]::new));
     }
 
-    /** Returns what this node may receive next: one of several equal messages; in a FIFO network, one per link. */
+    /**
+     * Returns the messages that this node may receive next. Equal messages are listed once. In a FIFO network, only the
+     * oldest message of each link is listed.
+     */
     List<Message> next(int node) {
         List<Message> next = new ArrayList<>();
         Message last = null;

@@ -20,13 +20,16 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-/** Identifies the compiled code on which the runs of a scenario depend. */
-final class ProgramCode {
-    private ProgramCode() {}
+/**
+ * Computes a checksum of the compiled code that a scenario's runs depend on, so that a sweep does not mix results from
+ * different builds.
+ */
+final class CodeChecksum {
+    private CodeChecksum() {}
 
     /**
      * Returns a checksum of all classes in the same jars or directories as the library, the engine, the system and its
-     * kernels. Leaves out the user's own kernels, which the digest of the sweep has.
+     * kernels. Leaves out the user's own kernels, which the digest of the sweep covers.
      */
     static String checksum(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
