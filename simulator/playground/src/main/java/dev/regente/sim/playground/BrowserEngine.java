@@ -17,8 +17,8 @@ import org.teavm.jso.JSObject;
 
 /**
  * The simulator in a browser. Compiled to JavaScript, it creates the object {@code regenteEngine} with the functions
- * {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code speed}. Each takes a text and returns JSON, on errors
- * {@code {"problem": ...}}.
+ * {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code speed}. Each takes a text and returns
+ * JSON, on errors {@code {"problem": ...}}.
  */
 public final class BrowserEngine {
     private static final long HEARTBEAT = 100_000_000;

@@ -17,7 +17,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
-/** Whatever a visitor does, the playground answers, says what is true, and fits the screen. */
+/**
+ * Checks that the playground stays responsive, shows only true statements and fits the screen, whatever a visitor does.
+ */
 class NeverMisleadsIT extends PlaygroundFixture {
     private void openWithRandomVisitor() throws IOException {
         open(page());

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A new visitor of the playground for each test, and what visitors do. The page does not play by itself, so a test acts
- * at the same moment of a run on any machine, and the browser draws few frames.
+ * Opens the playground in a fresh browser session for each test, and offers a visitor's actions. Automatic playback is
+ * off, so a test acts at the same moment of a run on any machine, and the browser draws few frames.
  */
 @Tag("browser")
 abstract class PlaygroundFixture {

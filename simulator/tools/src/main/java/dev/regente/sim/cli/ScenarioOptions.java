@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that change a scenario, for all commands that run one. */
+/** The options {@code --seed} and {@code --set}, shared by all commands that run a scenario. */
 final class ScenarioOptions {
     @Option(names = "--seed", description = "Override the scenario's seed.")
     private Long seed;

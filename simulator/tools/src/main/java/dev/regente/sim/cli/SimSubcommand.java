@@ -233,8 +233,8 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /**
-     * Repeats a failing run, and returns the property that a command examines. Prints how the run differs from the
-     * recording, and the properties to choose from if there are several.
+     * Replays a failing run and returns the property that the command should examine. Prints any differences from the
+     * recording, and the candidates if several properties are violated.
      *
      * @param wanted the property that the user named, or null
      */

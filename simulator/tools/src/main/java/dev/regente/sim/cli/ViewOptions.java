@@ -30,7 +30,9 @@ final class ViewOptions {
     @Option(names = "--html", paramLabel = "FILE", description = "Write a page that shows the run, for a browser.")
     private Path html;
 
-    /** Rejects these options in commands that do not run a scenario to its end. */
+    /**
+     * Throws if a page or a trace file was requested. Commands call this when they do not run a scenario to its end.
+     */
     void rejectFileOptions(String why) {
         if (wantsFiles()) {
             throw new IllegalArgumentException("--html and --trace FILE show a whole run: " + why);

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores: restores a new kernel from the
- * saved state, and compares both field by field. Static and {@code transient} fields are not compared, nor are the host
- * and the setting.
+ * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores: restores a new kernel from
+ * the saved state, and compares both field by field. Static and {@code transient} fields are not compared, nor are the
+ * host and the setting.
  */
 public final class UnsavedFields {
     /** The objects that are being compared, tracked to stop the recursion at reference cycles. */

@@ -63,7 +63,9 @@ final class Comparison {
             mean(what, theory, 0, sample);
         }
 
-        /** Adds a measured mean. Its theoretical value is an estimate, too, with the standard error {@code theoryError}. */
+        /**
+         * Adds a measured mean. Its theoretical value is an estimate, too, with the standard error {@code theoryError}.
+         */
         void mean(String what, double theory, double theoryError, Sample sample) {
             double error = Math.hypot(sample.standardError(), theoryError);
             boolean agrees = Math.abs(sample.mean() - theory) <= MAX_STANDARD_ERRORS * error + 1e-9 * Math.abs(theory);

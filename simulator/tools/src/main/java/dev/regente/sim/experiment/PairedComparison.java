@@ -37,8 +37,8 @@ public record PairedComparison(List<Pair> pairs) {
      * @param a the mean in the first scenario
      * @param b the mean in the second scenario
      * @param difference the mean of second minus first, pair by pair
-     * @param correlation the correlation of the two measurements; the closer it is to 1, the more precise the
-     *     difference is by the common seeds. NaN if one of them is constant
+     * @param correlation the correlation of the two measurements; the closer it is to 1, the more the shared\n     *
+     *     seeds narrow the interval of the difference; NaN if one of them is constant
      */
     public record Line(String metric, int pairs, Interval a, Interval b, Interval difference, double correlation) {}
 

@@ -56,7 +56,10 @@ public final class Theory {
         return sum;
     }
 
-    /** The number of ids compared by a probe so far: its own, a on one side, and x (at least a) on the other. */
+    /**
+     * Returns how many ids a probe has compared so far: its own, {@code a} on one side, and {@code x} (at least {@code
+     * a}) on the other.
+     */
     private static long window(int n, long a, long x) {
         return Math.min(n, a + Math.max(x, a) + 1);
     }
@@ -65,11 +68,14 @@ public final class Theory {
 
     /** The mean number of rounds of synchronous Itai-Rodeh, if n nodes draw numbers from 1 to k. */
     public static double itaiRodehRounds(int n, int k) {
-        return 1 / (1 - noneUnique(n, k));
+        return 1 / (1 - probabilityOfNoUniqueNumber(n, k));
     }
 
-    /** P(no number is drawn exactly once): n! [x^n] (e^(x/k) - x/k)^k, by adding the numbers one at a time. */
-    private static double noneUnique(int n, int k) {
+    /**
+     * Returns the probability that no number is drawn exactly once, n! [x^n] (e^(x/k) - x/k)^k, computed by adding the
+     * numbers one at a time.
+     */
+    private static double probabilityOfNoUniqueNumber(int n, int k) {
         double[] ways = new double[n + 1]; // P(this number of nodes is placed, no number used once), numbers so far
         ways[0] = 1;
         for (int number = k; number >= 1; number--) {

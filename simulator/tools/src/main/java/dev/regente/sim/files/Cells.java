@@ -20,7 +20,9 @@ final class Cells {
         }
     }
 
-    /** Splits a line in linear time; a separator inside quotes belongs to the cell. Empty cells at the end are left out. */
+    /**
+     * Splits a line in linear time; a separator inside quotes belongs to the cell. Empty cells at the end are left out.
+     */
     static List<String> of(String line, Pattern separator) {
         List<String> cells = new ArrayList<>();
         Matcher next = separator.matcher(line);

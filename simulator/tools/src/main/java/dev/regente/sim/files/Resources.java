@@ -7,7 +7,10 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
-/** Reads the files that come with this program. A name is relative to the owner's package, unless it begins with a slash. */
+/**
+ * Reads the files that come with this program. A name is relative to the owner's package, unless it begins with a
+ * slash.
+ */
 public final class Resources {
     private Resources() {}
 

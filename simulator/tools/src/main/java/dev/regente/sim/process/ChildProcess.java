@@ -27,11 +27,11 @@ final class ChildProcess implements AutoCloseable {
             out.write(bytes);
             out.flush();
         } catch (IOException e) {
-            throw ended();
+            throw exitedException();
         }
     }
 
-    /** Waits for a line, and returns it without its end. */
+    /** Blocks until a line is available, and returns it without its line feed. */
     byte[] readLine() throws IOException {
         line.reset();
         while (true) {
@@ -49,12 +49,12 @@ final class ChildProcess implements AutoCloseable {
             position = 0;
             limit = process.getInputStream().read(buffer);
             if (limit < 0) {
-                throw ended();
+                throw exitedException();
             }
         }
     }
 
-    private EOFException ended() {
+    private EOFException exitedException() {
         try {
             if (process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
                 return new EOFException("ended with status " + process.exitValue());
@@ -65,7 +65,7 @@ final class ChildProcess implements AutoCloseable {
         return new EOFException("closed its standard input or output");
     }
 
-    /** Kills the process, and those that it has started: it may be a script. */
+    /** Kills the process and its descendants, because it may be a wrapper script. */
     @Override
     public void close() {
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);

@@ -24,8 +24,8 @@ import java.util.regex.Pattern;
  * Converts the JSON of the kernel protocol to a {@link Value} and back, without loss. JSON texts with the same meaning
  * give equal values, and a value gives one canonical text.
  *
- * <p>{@code Value} has no booleans, null or floating-point numbers. They become the texts\n * {@code true}, {@code null} or {@code 0.5},
- * which read well in a trace. A string that looks like one of them gets a leading quotation mark.
+ * <p>{@code Value} has no booleans, null or floating-point numbers. They become the texts\n * {@code true}, {@code
+ * null} or {@code 0.5}, which read well in a trace. A string that looks like one of them gets a leading quotation mark.
  */
 public final class JsonValues {
     /** JSON's {@code null}. */

@@ -158,7 +158,9 @@ public final class NamedPrograms implements AutoCloseable {
         return all == null ? List.of() : all.options;
     }
 
-    /** Returns the words of another command of {@code sim}, followed by the {@code --kernel} options of the running one. */
+    /**
+     * Returns the words of another command of {@code sim}, followed by the {@code --kernel} options of the running one.
+     */
     public static String[] withOptions(String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         options().forEach(program -> all.addAll(List.of("--kernel", program)));

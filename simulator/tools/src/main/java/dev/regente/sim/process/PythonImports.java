@@ -12,8 +12,8 @@ public final class PythonImports {
     private PythonImports() {}
 
     /**
-     * Returns the texts of a file and of all that it imports, by file name, that file first. A copy of the package is
-     * left out.
+     * Returns the sources of a file and of all files that it imports, directly or not, by file name. The given file
+     * comes first. A local copy of {@code regente.py} is skipped.
      *
      * @param beside returns the text of a file in the same directory; null if there is none
      */

@@ -85,7 +85,7 @@ public final class Replay {
         return new Result(outcome, List.copyOf(differences));
     }
 
-    /** Says why a replay of this file may have diverged, the most likely cause first. */
+    /** Returns the possible reasons why a replay of this file diverged, the most likely first. */
     public static String likelyCause(RunFile file) {
         return likelyCause(file, RunFile.thisProgram(), RunFile.thisJava());
     }

@@ -93,7 +93,10 @@ public final class Shrinker {
         this.file = file;
     }
 
-    /** Sets the property that must stay violated or found; null for the default, see {@link #broken(String, ScenarioRun.Outcome)}. */
+    /**
+     * Sets the property that must stay violated or found; null for the default, see {@link #broken(String,
+     * ScenarioRun.Outcome)}.
+     */
     public Shrinker property(String name) {
         property = name;
         return this;
@@ -158,7 +161,7 @@ public final class Shrinker {
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
         Collections.reverse(
                 highestFirst); // The end of the list is removed first, which keeps the highest nodes, the usual
-                               // leaders.
+        // leaders.
         DeltaDebugging.minimize(
                 highestFirst, nodes -> attempt(() -> SimplerScenario.withNodes(best.scenario(), nodes)));
         makeRandomFaultsExplicit();

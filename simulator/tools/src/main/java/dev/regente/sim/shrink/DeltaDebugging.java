@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Delta debugging: leaves out all parts of a failing input, then halves, quarters and so on down to single parts, as
- * long as the rest still fails (A. Zeller and R. Hildebrandt, "Simplifying and isolating failure-inducing input",
- * 2002).
+ * Minimizes a failing input by delta debugging: tries to remove all of it, then halves, quarters and so on down to
+ * single parts, as long as the rest still fails (A. Zeller and R. Hildebrandt, "Simplifying and isolating
+ * failure-inducing input", 2002).
  */
 public final class DeltaDebugging {
     private DeltaDebugging() {}

@@ -47,7 +47,10 @@ public final class SimplerScenario {
                 .count();
     }
 
-    /** Returns the scenario with these nodes only, without faults that name others; partitions lose only the others. */
+    /**
+     * Returns the scenario reduced to these nodes. Faults that name a removed node are dropped, except partitions, from
+     * whose groups the node is removed.
+     */
     public static Scenario withNodes(Scenario scenario, List<NodeId> nodes) {
         List<Fault> faults = new ArrayList<>();
         for (Fault fault : scenario.faults()) {

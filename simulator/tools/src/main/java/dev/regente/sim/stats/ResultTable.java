@@ -67,7 +67,9 @@ public final class ResultTable {
         return csv(columns) + rows.stream().map(ResultTable::csv).collect(Collectors.joining());
     }
 
-    /** Returns one line of CSV, with its line feed. Text that a spreadsheet would take for a formula gets an apostrophe. */
+    /**
+     * Returns one line of CSV, with its line feed. Text that a spreadsheet would take for a formula gets an apostrophe.
+     */
     public static String csv(List<?> values) {
         return values.stream().map(ResultTable::quoted).collect(Collectors.joining(",", "", "\n"));
     }

@@ -175,8 +175,8 @@ public final class RunSummary {
     }
 
     /**
-     * Returns a cell for each point and metric, even if no run there has a value. Adds a zero for each message type that a
-     * run did not send, because means are over all runs.
+     * Returns a cell for each point and metric, even if no run there has a value. Adds a zero for each message type
+     * that a run did not send, because means are over all runs.
      *
      * @param wanted the metrics to include; all if empty
      */
@@ -210,7 +210,7 @@ public final class RunSummary {
             int size = cell.sample.size();
             Interval mean = cell.mean();
             List<Object> row =
-                    new ArrayList<>(List.of(cell.point.isEmpty() ? "-" : named(cell.point), cell.metric, size));
+                    new ArrayList<>(List.of(cell.point.isEmpty() ? "-" : pointLabel(cell.point), cell.metric, size));
             row.add(size > 0 ? mean.estimate() : null);
             row.addAll(cell.hasInterval() ? List.of(mean.low(), mean.high()) : Arrays.asList(new Object[2]));
             row.addAll(cell.hasDistribution() ? distribution(cell.sample) : Arrays.asList(new Object[6]));
@@ -236,7 +236,7 @@ public final class RunSummary {
             Interval mean = cell.mean();
             DoubleFunction<String> text = value -> Numbers.fixed(value, decimals.get(cell.metric));
             table.row(
-                    series(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
+                    seriesName(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
                     cell.sample.size() + (cell.missing() == 0 ? "" : " of " + cell.runs),
                     text.apply(mean.estimate()),
                     cell.hasInterval() ? text.apply(mean.low()) + " to " + text.apply(mean.high()) : "-",
@@ -271,22 +271,22 @@ public final class RunSummary {
         return cells(metrics).stream()
                 .filter(cell -> cell.missing() > 0)
                 .map(cell -> cell.missing() + " of " + cell.runs + " runs have no " + cell.metric
-                        + (cell.point.isEmpty() ? "" : " at " + named(cell.point))
+                        + (cell.point.isEmpty() ? "" : " at " + pointLabel(cell.point))
                         + (cell.sample.size() == 0 ? "" : ": the mean of the others is biased"))
                 .toList();
     }
 
-    private String named(Map<String, String> point) {
+    private String pointLabel(Map<String, String> point) {
         return point.entrySet().stream()
                 .map(each -> names.getOrDefault(each, each.toString()))
                 .collect(Collectors.joining(", "));
     }
 
     /**
-     * Names the series of a chart: the last part of each key with its value, or the value's new name; without axes that
-     * have only one value.
+     * Returns the name of a chart series. For each axis it has the last part of the key with its value, or the name
+     * given to that value. Axes with only one value are left out.
      */
-    private String series(Map<String, String> point) {
+    private String seriesName(Map<String, String> point) {
         List<String> words = new ArrayList<>();
         point.forEach((axis, value) -> {
             if (values(axis).size() > 1) {
@@ -314,7 +314,7 @@ public final class RunSummary {
             missing += place == null ? 0 : cell.missing();
             if (place != null && cell.sample.size() > 0) {
                 Interval mean = cell.sample.meanInterval();
-                series.computeIfAbsent(series(others), key -> new ArrayList<>())
+                series.computeIfAbsent(seriesName(others), key -> new ArrayList<>())
                         .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
             }
         }
@@ -360,7 +360,7 @@ public final class RunSummary {
                 // the share of all runs: if some have no value, the line ends below 1
                 steps.add(new Chart.Point(values[(i + 1) / 2], (double) counted / cell.runs));
             }
-            chart.line(series(cell.point), steps);
+            chart.line(seriesName(cell.point), steps);
         }
         return chart;
     }

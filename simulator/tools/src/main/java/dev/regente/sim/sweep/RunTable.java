@@ -16,11 +16,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The runs of a sweep as a table for statistics programs: one line for each run, also for failed ones; nested values in
- * columns with dots; missing values empty. The count of a message type that a run did not send is 0, so that the mean of
- * a column is over all runs. A setting with a unit has a second column with numbers, whose name ends in the unit.
+ * Converts the runs of a sweep to a CSV table for statistics programs, with one line per run, including failed ones.
+ * Nested values become columns with dotted names, and missing values are empty. A message type that a run did not send
+ * is counted as 0, so that the mean of a column covers all runs. A setting with a unit gets a second, numeric column
+ * whose name ends in the unit.
  *
- * <p>Give it all rows with {@link #add} first, because a row has only the message types that its run sent.
+ * <p>Pass all rows to {@link #add} first, because a row has only the message types that its run sent.
  */
 final class RunTable {
     private static final String POINT = "point.";

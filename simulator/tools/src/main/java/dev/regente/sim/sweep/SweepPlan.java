@@ -24,9 +24,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The scenario of each run of a sweep. Runs are numbered from zero: the seed varies fastest, then the last axis, then
- * the one before it. Run {@code i} depends only on the scenario, the grid and {@code i}, not on shards, cores or
- * machines. Every point has the same seeds, so that points can be compared in pairs.
+ * Defines which scenario and seed each run of a sweep uses. Runs are numbered from zero: the seed varies fastest, then
+ * the last axis, then the one before it. Run {@code i} depends only on the scenario, the grid and {@code i}, not on
+ * shards, cores or machines. Every grid point uses the same seeds, so that points can be compared pairwise.
  */
 public final class SweepPlan {
     private static final int MAX_RUNS = 1_000_000_000;
@@ -202,8 +202,8 @@ public final class SweepPlan {
     }
 
     /**
-     * Warnings about settings without effect, and about code of the user's own kernels that may make runs depend on more
-     * than {@code i}.
+     * Warnings about settings without effect, and about code of the user's own kernels that may make runs depend on
+     * more than {@code i}.
      */
     public List<String> warnings() {
         return List.copyOf(warnings);

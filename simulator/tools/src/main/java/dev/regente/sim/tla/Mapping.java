@@ -114,7 +114,10 @@ public record Mapping(
         return all.toString();
     }
 
-    /** Whether {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of an event. */
+    /**
+     * Whether {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of an
+     * event.
+     */
     public boolean comparesState() {
         String code = allCode();
         List<MatchResult> heads = DEFINITION.matcher(code).results().toList();

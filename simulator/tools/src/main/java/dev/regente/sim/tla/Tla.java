@@ -88,7 +88,9 @@ final class Tla {
         return isRecord ? "[" + String.join(", ", pairs) + "]" : "(" + String.join(" @@ ", pairs) + ")";
     }
 
-    /** TLA+ has no escape for characters outside ASCII, so they are written as {@code %} and four hexadecimal digits. */
+    /**
+     * TLA+ has no escape for characters outside ASCII, so they are written as {@code %} and four hexadecimal digits.
+     */
     private static String string(Object value) {
         StringBuilder text = new StringBuilder("\"");
         String plain = value.toString();

@@ -126,7 +126,10 @@ public final class Validation {
                 : verdict;
     }
 
-    /** The names of the mapping's {@code ExtraSteps} that the check has taken; empty if all steps were those of {@code Next}. */
+    /**
+     * The names of the mapping's {@code ExtraSteps} that the check has taken; empty if all steps were those of {@code
+     * Next}.
+     */
     public String extraSteps() {
         return extraSteps;
     }

@@ -15,7 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps are\n * ordered but have no time, so the field {@code at} advances by one millisecond per step.
+ * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps
+ * are\n * ordered but have no time, so the field {@code at} advances by one millisecond per step.
  */
 public final class ExploredTrace {
     private static final long STEP_NANOS = 1_000_000;

@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Serves a page on this machine, with a run in which the user chooses what happens next.
+ * The web server of {@code sim serve}: serves a local page on which the user chooses what happens next in a run.
  *
  * <p>The server listens on loopback only. Each request needs a random token, which is part of the address printed at
  * the start. Its {@code Host} must be a name of this machine, which prevents DNS rebinding, and its {@code Origin}, if

@@ -53,8 +53,8 @@ public final class PlaygroundSite {
      * Writes the folder, and replaces an earlier playground in it.
      *
      * @param address where the folder will be published, for previews and shared links; null if that is not known
-     * @throws IllegalArgumentException if the folder has another start page, or the address is not an HTTP URL; the message
-     *     says what to do
+     * @throws IllegalArgumentException if the folder has another start page, or the address is not an HTTP URL; the
+     *     message says what to do
      */
     public static void write(Path folder, URI address) throws IOException {
         Path page = folder.resolve(PAGE);

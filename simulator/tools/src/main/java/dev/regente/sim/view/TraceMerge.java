@@ -26,8 +26,9 @@ import java.util.regex.Pattern;
  *
  * <p>Messages of real nodes have no id. But connections keep their order, so the messages that one node received from
  * another are a subsequence of those that were sent, and can be matched by their texts. Messages without a match are
- * marked. Clocks of machines differ: if a process received a message before it was sent, its clock is set forward; the\n * header line records the largest correction. The order of the processes of a node is taken from the files, because a clock
- * may have been set back between two processes.
+ * marked. Clocks of machines differ: if a process received a message before it was sent, its clock is set forward;
+ * the\n * header line records the largest correction. The order of the processes of a node is taken from the files,
+ * because a clock may have been set back between two processes.
  */
 public final class TraceMerge {
     private static final ObjectMapper JSON = new ObjectMapper();

@@ -68,7 +68,7 @@ public final class ViewerPage implements AutoCloseable {
         return Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content.toByteArray());
     }
 
-    /** Returns the viewer for embedding in another page, which sends it the trace. */
+    /** Returns the viewer without a trace, for embedding in another page that supplies the trace. */
     static String frame() {
         return page("", "");
     }

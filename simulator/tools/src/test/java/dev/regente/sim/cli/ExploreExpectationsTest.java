@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A search checks the expectations of a scenario that have a meaning without time. */
+/** Checks that the explorer verifies those expectations of a scenario that do not depend on time. */
 class ExploreExpectationsTest extends CommandTest {
 
     @TempDir

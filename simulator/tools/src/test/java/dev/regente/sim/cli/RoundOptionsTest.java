@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.w3c.dom.Document;
 
-/** What {@code sim run} tells and draws for a lecture. */
+/** Tests the round-by-round text and figures of {@code sim run}. */
 class RoundOptionsTest extends CommandTest {
     private static final Path DOCS =
             Path.of(System.getProperty("regente.home", "..")).resolve("docs");

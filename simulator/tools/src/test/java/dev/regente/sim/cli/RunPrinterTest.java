@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The summary of {@code sim run} for people. */
+/** Tests the human-readable summary that {@code sim run} prints. */
 class RunPrinterTest extends CommandTest {
     @TempDir
     Path directory;

@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No command that gives a verdict passes over a key of the scenario in silence: it uses the key, or names it. */
+/**
+ * Checks that no command with a verdict silently ignores a scenario key: it either uses the key or reports it as
+ * unused.
+ */
 class ScenarioKeysIT extends CommandTest {
 
     /** Sets all keys but those that trace validation refuses by name, and {@code nodes}, for which it has {@code ids}. */

@@ -5,7 +5,10 @@ import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.explore.search.Model;
 import java.util.List;
 
-/** The states reachable after fixed steps: a counterexample of twenty steps is found in seconds if the first ten are fixed. */
+/**
+ * A model that starts after a fixed sequence of steps. A counterexample of twenty steps is found in seconds if the
+ * first ten are fixed.
+ */
 record BehindScript<S>(Model<S> model, S start) implements Model<S> {
     /** Returns the model after these steps, each given by the beginning of its description. */
     static <S> BehindScript<S> of(Model<S> model, List<String> script) {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
 
-/** The wrong kernels of this module, each with the bounds in which it is found and the correct kernel in the same bounds. */
+/**
+ * The deliberately broken kernels of this module. Each comes with the bounds within which the explorer finds its
+ * defect, and with the correct kernel for comparison.
+ */
 final class Mutants {
     /** The first change keeps the voters; all nodes store it, and acknowledge the leader with it. */
     static final List<String> FIRST_CHANGE = List.of(

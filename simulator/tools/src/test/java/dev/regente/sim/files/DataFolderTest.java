@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files with measured times and with links, as people and programs save them. */
+/** Tests the parsing of latency files and link lists, in the formats that people and programs produce. */
 @Tag("slow")
 class DataFolderTest {
     @TempDir

@@ -15,7 +15,10 @@ import java.util.zip.CRC32;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any file that people mail is read, or refused with the exception that the commands turn into a message. */
+/**
+ * Checks that any input file is either parsed, or rejected with an exception that the commands turn into an error
+ * message.
+ */
 class FilesFuzz {
     static Stream<byte[]> scenarios() throws IOException {
         try (InputStream everySection = FilesFuzz.class.getResourceAsStream("/scenarios/every-section.yaml")) {

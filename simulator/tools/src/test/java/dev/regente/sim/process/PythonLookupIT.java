@@ -12,7 +12,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which interpreter is found. Shell scripts take the place of the programs on the PATH. */
+/** Tests which Python interpreter is found. Shell scripts stand in for the programs on the PATH. */
 @DisabledOnOs(OS.WINDOWS)
 class PythonLookupIT {
     /** What a program with the name {@code $0} does. */

@@ -29,7 +29,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A database confirms the leader: under every kind of fault, and how long and how many statements that takes. */
+/**
+ * Tests elections that a database confirms: safety under every kind of fault, and the time and number of statements
+ * that they need.
+ */
 class RegisterSweepTest {
     private static final int SCHEDULES = Boolean.getBoolean("regente.long") ? 10_000 : 20;
 

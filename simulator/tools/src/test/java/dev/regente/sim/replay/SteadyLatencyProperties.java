@@ -5,7 +5,10 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
-/** L1 holds for every algorithm on {@linkplain SteadyScenarios steadily slow links and disks}, up to its edge. */
+/**
+ * Checks that the liveness guarantee L1 holds for every algorithm on {@linkplain SteadyScenarios constantly slow links
+ * and disks}, up to the latency limit that it allows.
+ */
 class SteadyLatencyProperties {
 
     @Property(tries = 40, seed = "1", shrinking = ShrinkingMode.OFF)

@@ -18,8 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Clusters whose links and disks are steadily slow, up to the edge of L1. Times that vary would hide a deadline that is too short,
- * because some answers meet it. Faults follow the first election, because a sitting leader would hide it too.
+ * Generates clusters whose links and disks have a constant high latency, up to the limit that the liveness guarantee L1
+ * allows. Varying latencies would hide a deadline that is too short, because some replies would still meet it. Faults
+ * are injected after the first election, because an established leader would hide it too.
  */
 final class SteadyScenarios {
     private static final long MS = 1_000_000L;

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
-/** Text of a trace stays data in the page. */
+/** Checks that text from a trace cannot inject markup or scripts into the page. */
 class ViewerPageTest {
     private static final String EVIL = "</script><script>alert(1)</script> @TRACE@ & \"'";
 

@@ -4,9 +4,9 @@ import dev.regente.sim.core.SplitMix64;
 import java.nio.charset.StandardCharsets;
 
 /**
- * 64-bit hashes of contents, the same in every run of the program. The hashes of messages must never change: they
- * determine in which order messages are delivered before an exploration begins, and thereby the leader with which a
- * saved counterexample begins.
+ * Computes 64-bit content hashes that are the same in every JVM. The hashes of messages must never change: they
+ * determine the order in which messages are delivered before an exploration begins, and therefore the leader with which
+ * a saved counterexample starts.
  */
 final class Hash {
     private Hash() {}

@@ -9,7 +9,8 @@ import java.util.List;
  * @param node the node, from 0; -1 for all
  * @param message the message that is received or lost; null if there is none
  * @param timer the timer that expires; null if there is none
- * @param number depends on the kind: for a crash, how many writes survive; for a connection, the peer; for a\n *     restart, a bit mask of the connected nodes; for a clock jump, its length in nanoseconds
+ * @param number depends on the kind: for a crash, how many writes survive; for a connection, the peer; for a\n *
+ *     restart, a bit mask of the connected nodes; for a clock jump, its length in nanoseconds
  * @param connected whether a connection opens
  * @param asking the request of the application; null if there is none
  */

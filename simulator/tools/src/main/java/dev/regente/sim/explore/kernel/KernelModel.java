@@ -136,10 +136,10 @@ public final class KernelModel implements Model<SystemState> {
         }
         List<BrokenProperty> broken = checks.judge(state.checks.what(), facts);
         List<BrokenProperty> atEnd = checks.judgeEnd(state.checks.what());
-        return broken.isEmpty() && !atEnd.isEmpty() && hasEnded(state) ? atEnd : broken;
+        return broken.isEmpty() && !atEnd.isEmpty() && isQuiescent(state) ? atEnd : broken;
     }
 
-    private boolean hasEnded(SystemState state) {
+    private boolean isQuiescent(SystemState state) {
         for (int node = 0; node < size; node++) {
             NodeState here = state.node(node).state;
             if (here.up()
@@ -154,7 +154,7 @@ public final class KernelModel implements Model<SystemState> {
 
     // ------------------------------------------------------------------ actions
 
-    private boolean mayHappen(SystemState state, Bound bound) {
+    private boolean isWithinLimit(SystemState state, Bound bound) {
         int limit = limits[bound.ordinal()];
         return limit < 0 || state.spent(bound.ordinal()) < limit;
     }
@@ -166,13 +166,13 @@ public final class KernelModel implements Model<SystemState> {
             NodeState here = state.node(node).state;
             if (here.up()) {
                 addNodeActions(state, node, here, actions);
-            } else if (mayHappen(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
+            } else if (isWithinLimit(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
                 actions.add(startAction(state, node));
             }
-            if (here.life() > 0 && mayHappen(state, Bound.WIPES)) {
+            if (here.life() > 0 && isWithinLimit(state, Bound.WIPES)) {
                 actions.add(KernelAction.of(Step.Kind.WIPE, node, 0));
             }
-            if (mayHappen(state, Bound.RETURNS)) {
+            if (isWithinLimit(state, Bound.RETURNS)) {
                 // A restored copy has at least one record: an empty disk counts as a new one.
                 int most = here.durable().values().stream()
                         .mapToInt(List::size)
@@ -183,7 +183,7 @@ public final class KernelModel implements Model<SystemState> {
                 }
             }
         }
-        if (mayHappen(state, Bound.TICKS)) {
+        if (isWithinLimit(state, Bound.TICKS)) {
             actions.add(KernelAction.of(Step.Kind.TICK, -1, 0));
         }
         return actions;
@@ -192,20 +192,20 @@ public final class KernelModel implements Model<SystemState> {
     private void addNodeActions(SystemState state, int node, NodeState here, List<Action> actions) {
         for (Message message : state.messages.next(node)) {
             actions.add(KernelAction.of(Step.Kind.DELIVER, message));
-            if (network != Network.SET && mayHappen(state, Bound.DUPLICATES)) {
+            if (network != Network.SET && isWithinLimit(state, Bound.DUPLICATES)) {
                 actions.add(KernelAction.of(Step.Kind.DUPLICATE, message));
             }
-            if (network != Network.SET && mayHappen(state, Bound.LOSSES)) {
+            if (network != Network.SET && isWithinLimit(state, Bound.LOSSES)) {
                 actions.add(KernelAction.of(Step.Kind.DROP, message));
             }
         }
-        if (mayHappen(state, Bound.TIMERS)) {
+        if (isWithinLimit(state, Bound.TIMERS)) {
             here.timers().forEach(timer -> actions.add(KernelAction.timer(node, timer)));
         }
         if (!here.pending().isEmpty()) {
             actions.add(KernelAction.of(Step.Kind.DURABLE, node, 0));
         }
-        if (mayHappen(state, Bound.LINKS)) {
+        if (isWithinLimit(state, Bound.LINKS)) {
             for (int peer = 0; peer < size; peer++) {
                 boolean connected = ((here.links() >> peer) & 1) != 0;
                 if (peer != node && connected != state.node(peer).state.up()) {
@@ -213,12 +213,12 @@ public final class KernelModel implements Model<SystemState> {
                 }
             }
         }
-        if (mayHappen(state, Bound.CRASHES)) {
+        if (isWithinLimit(state, Bound.CRASHES)) {
             for (int writes = 0; writes <= here.pending().size(); writes++) {
                 actions.add(KernelAction.of(Step.Kind.CRASH, node, writes));
             }
         }
-        if (mayHappen(state, Bound.ASKS)) {
+        if (isWithinLimit(state, Bound.ASKS)) {
             actions.addAll(state.node(node)
                     .asks
                     .computeIfAbsent(
@@ -245,7 +245,7 @@ public final class KernelModel implements Model<SystemState> {
         List<Outcome<SystemState>> all = new ArrayList<>();
         if (action.kind() == Step.Kind.TICK) {
             for (int way = 0; way < clocks.outcomeCount(); way++) {
-                all.add(new Outcome<>(afterJump(state, way), clocks.describeOutcome(way), null));
+                all.add(new Outcome<>(afterClockJump(state, way), clocks.describeOutcome(way), null));
             }
             return all;
         }
@@ -257,7 +257,7 @@ public final class KernelModel implements Model<SystemState> {
         return all;
     }
 
-    private SystemState afterJump(SystemState state, int way) {
+    private SystemState afterClockJump(SystemState state, int way) {
         CachedNode[] later = new CachedNode[size];
         for (int node = 0; node < size; node++) {
             KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.jumpNanos(node, way));

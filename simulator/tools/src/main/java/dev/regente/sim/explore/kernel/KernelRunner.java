@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Runs the kernels: computes the states that may follow a state of a node. Not thread-safe. */
+/** Executes a kernel to compute the states that can follow from a node's state and an action. Not thread-safe. */
 final class KernelRunner {
     private final ExploredCluster cluster;
     private final boolean slowDisk;

@@ -8,7 +8,7 @@ import java.util.List;
  * @param generated the number of initial states and computed successors
  * @param distinct the number of different states among them
  * @param depth the number of states on the longest of the shortest paths, with the initial state
- * @param stopped the reason for which not all states were visited, in words; empty if they were
+ * @param stopped why the search stopped early; empty if it visited all states
  * @param left the number of states that were found but not visited
  * @param nanos the duration
  * @param findings one for each violated property, the shortest first

@@ -94,7 +94,8 @@ final class ExpectationChecks implements StateChecks {
     /**
      * Returns those of the wanted goals that can be checked without a notion of time.
      *
-     * @param faultFree whether no faults happen, so that a run must reach the goals of {@code eventually} before it ends
+     * @param faultFree whether no faults happen, so that a run must reach the goals of {@code eventually} before it
+     *     ends
      */
     static Expect.Goals checkable(Expect.Goals all, Predicate<Proposition> wanted, boolean faultFree) {
         List<Proposition> always = all.always().stream()
