@@ -113,7 +113,7 @@ class ScenarioKeysIT extends CommandTest {
 
         List<String> named = (out + "\n" + err)
                 .lines()
-                .filter(line -> line.startsWith("not used by"))
+                .filter(line -> line.startsWith("not used by") || line.startsWith("scenario keys that explore"))
                 .flatMap(line -> Stream.of(line.replaceFirst(".*: ", "").split(", ")))
                 .toList();
         assertThat(named)

@@ -228,7 +228,7 @@ class StoryIT {
                                 .isTrue();
                     });
                     checked.merge("did not answer", silent.size(), Integer::sum);
-                    nodesIn(why, "Node \\d+ handed it").forEach(node -> {
+                    nodesIn(why, "Node \\d+ transferred leadership to it").forEach(node -> {
                         checked.merge("handed over", 1, Integer::sum);
                         assertThat(facts.handedOver(node, event)).as(about).isTrue();
                     });
@@ -255,7 +255,7 @@ class StoryIT {
                                             "silent", "(It has|They have) heard nothing from LEADER for too long\\.")
                                     .get(expected)
                                     .replace("LEADER", leaders.iterator().next()));
-                } else if (kind.equals("up") && why.contains("keeps the lead")) {
+                } else if (kind.equals("up") && why.contains("stays leader")) {
                     checked.merge("keeps the lead", 1, Integer::sum);
                     assertThat(facts.role(nodesIn(why, "Node \\d+").get(0), event))
                             .as(about)
