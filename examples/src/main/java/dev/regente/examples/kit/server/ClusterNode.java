@@ -7,6 +7,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
 import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.kernel.Roster;
 import dev.regente.examples.kit.HostPort;
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Refusal;
@@ -70,8 +71,17 @@ public final class ClusterNode implements AutoCloseable {
     /** Starts to take part in the election. */
     public ClusterNode start(Service newService) throws ElectionStartException {
         service = newService;
+        logWaitingForPeers();
         election.start();
         return this;
+    }
+
+    /** Explains at once why a node that was started alone serves no requests. */
+    private void logWaitingForPeers() {
+        Roster roster = election.config().roster();
+        if (roster.quorum() > 1) {
+            log.writeMessage("log.waiting", roster.quorum(), roster.voters().size());
+        }
     }
 
     /**
