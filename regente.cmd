@@ -39,7 +39,7 @@ goto fail
 set "java="
 for %%j in (java.exe) do set "java=%%~$PATH:j"
 if defined java goto java
-echo regente: needs a JDK 17 or later: put its java on the PATH, or set JAVA_HOME>&2
+echo regente: no java was found: install a JDK 17 or later, and put its java on the PATH, or set JAVA_HOME>&2
 goto fail
 :java
 
@@ -78,7 +78,7 @@ if not exist "%target%\built" goto build
 if not defined from goto stamp
 if "%from%"=="%commit%" goto built
 :build
-echo regente: building, on first use and after a new commit; "%state%\build.log" says how far it is>&2
+echo regente: building Regente, only on first use and after a new commit; "%state%\build.log" shows the progress>&2
 call :maven cli
 if errorlevel 1 goto fail
 del /q "%state%\*.jsa" 2>nul
@@ -90,7 +90,7 @@ rem the simulator for browsers has a compiler of its own to fetch: it is built w
 set "browser=%home%\simulator\playground\target\classes"
 if not "%~1 %~2"=="sim playground" goto ready
 if exist "%browser%\dev\regente\sim\playground\engine.js" goto ready
-echo regente: compiling the simulator for browsers, first use only; "%state%\build.log" says how far it is>&2
+echo regente: compiling the simulator for browsers, first use only; "%state%\build.log" shows the progress>&2
 call :maven simulator/playground
 if errorlevel 1 goto fail
 :ready
@@ -128,7 +128,7 @@ for %%c in (node server atm mail clinic) do if "%~1"=="%%c" set "end=-XX:+ExitOn
 set flags=%flags% %end%
 set "archive=%state%\%kind%-%version%.jsa"
 if exist "%archive%" goto archived
-echo regente: preparing faster starts, first use only...>&2
+echo regente: caching classes to speed up later starts, first use only...>&2
 mkdir "%archive%.making" 2>nul
 "%java%" %common% %flags% -XX:ArchiveClassesAtExit="%archive%.new" -cp "%jars%" dev.regente.cli.Main train %kind% "%archive%.making" >nul 2>&1 <nul
 if exist "%archive%.new" move /y "%archive%.new" "%archive%" >nul 2>&1
@@ -155,7 +155,7 @@ exit /b %ERRORLEVEL%
 :clicked
 "%java%" %common% %flags% -cp "%jars%" dev.regente.cli.Main
 echo.
-echo These commands are typed in a terminal: right-click this folder, choose "Open in Terminal", and type:  .\regente demo
+echo Regente is a command-line program. To use it, right-click this folder, choose "Open in Terminal", and type:  .\regente demo
 pause
 exit /b 0
 
@@ -173,7 +173,7 @@ rem Builds a module and what it needs.
 set "maven="
 for %%m in (mvn.cmd mvn.bat) do if not "%%~$PATH:m"=="" set "maven=%%~$PATH:m"
 if not defined maven (
-    echo regente: needs Maven, mvn on the PATH, to build itself>&2
+    echo regente: Maven is needed to build Regente: install it, and put mvn on the PATH>&2
     exit /b 2
 )
 pushd "%home%"
