@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 
 /**
  * Runs three instances of the Spring Boot example on this machine, kills the leader, redeploys all instances in turn, and
- * counts invoices: each slot of five seconds must have one. Build the example first, then: {@code java benchmarks/Drill.java MINUTES}.
+ * counts invoices: there must be exactly one for each five-second slot. Build the example first, then: {@code java benchmarks/Drill.java MINUTES}.
  */
 public class Drill {
     private static final int NODES = 3;
@@ -28,7 +28,7 @@ public class Drill {
     private final Path directory;
     private final Map<Integer, Process> instances = new HashMap<>();
     private final HttpClient http = HttpClient.newHttpClient();
-    /** By the slot of an invoice: when each copy of the invoice was first seen. */
+    /** For each slot, the times at which its invoices appeared in the file. More than one is a duplicate. */
     private final Map<Instant, List<Instant>> seen = new TreeMap<>();
 
     private int lines;
@@ -40,7 +40,7 @@ public class Drill {
     public static void main(String[] args) throws Exception {
         Duration time = Duration.ofMinutes(args.length == 0 ? 10 : Integer.parseInt(args[0]));
         Drill drill = new Drill(Files.createTempDirectory("invoices"));
-        Runtime.getRuntime().addShutdownHook(new Thread(drill::end));
+        Runtime.getRuntime().addShutdownHook(new Thread(drill::killInstances));
         drill.run(time);
     }
 
@@ -51,7 +51,7 @@ public class Drill {
         for (int node = 1; node <= NODES; node++) {
             awaitReady(node);
         }
-        watchFor(PERIOD.multipliedBy(2));
+        recordInvoicesFor(PERIOD.multipliedBy(2));
         Instant end = Instant.now().plus(time);
         int kills = 0;
         int deployments = 0;
@@ -65,14 +65,14 @@ public class Drill {
                 }
                 deployments++;
             } else {
-                int leader = leader();
+                int leader = awaitLeader();
                 instances.get(leader).destroyForcibly().waitFor();
                 kills++;
-                watchFor(Duration.ofSeconds(7));
+                recordInvoicesFor(Duration.ofSeconds(7));
                 start(leader);
                 awaitReady(leader);
             }
-            watchFor(Duration.ofSeconds(8));
+            recordInvoicesFor(Duration.ofSeconds(8));
         }
         report(kills, deployments);
     }
@@ -112,7 +112,7 @@ public class Drill {
         return FIRST_PORT + 10 + node;
     }
 
-    private String readiness(int node) throws InterruptedException {
+    private String fetchReadiness(int node) throws InterruptedException {
         URI uri = URI.create("http://127.0.0.1:" + port(node) + "/actuator/health/readiness");
         try {
             HttpResponse<String> answer = http.send(
@@ -125,25 +125,25 @@ public class Drill {
     }
 
     private void awaitReady(int node) throws Exception {
-        while (readiness(node).isEmpty()) {
-            watchFor(Duration.ofMillis(100));
+        while (fetchReadiness(node).isEmpty()) {
+            recordInvoicesFor(Duration.ofMillis(100));
         }
     }
 
-    private int leader() throws Exception {
+    private int awaitLeader() throws Exception {
         while (true) {
             for (int node = 1; node <= NODES; node++) {
-                Matcher leader = LEADER.matcher(readiness(node));
+                Matcher leader = LEADER.matcher(fetchReadiness(node));
                 if (leader.find()) {
                     return Integer.parseInt(leader.group(1));
                 }
             }
-            watchFor(Duration.ofMillis(100));
+            recordInvoicesFor(Duration.ofMillis(100));
         }
     }
 
     /** Records new invoices for this long. */
-    private void watchFor(Duration time) throws Exception {
+    private void recordInvoicesFor(Duration time) throws Exception {
         Path file = directory.resolve("data/invoices.txt");
         Instant end = Instant.now().plus(time);
         do {
@@ -183,7 +183,7 @@ public class Drill {
         System.exit(missed + twice == 0 ? 0 : 1);
     }
 
-    private void end() {
+    private void killInstances() {
         instances.values().forEach(Process::destroyForcibly);
     }
 }

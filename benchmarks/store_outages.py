@@ -33,7 +33,7 @@ JOINED = re.compile(rb'"event":"(started|joined)"|follows|this node leads')
 
 @dataclass(frozen=True)
 class Row:
-    """A program, and the sizes of faults that are tried on it, in seconds."""
+    """A row of the table: a program, and the durations in seconds of the faults to inject."""
 
     name: str
     store: str
@@ -71,53 +71,58 @@ class Relay:
         self.fault, self.size = fault, size
         self.begun.clear()
 
-    def left(self, fault: str) -> float:
+    def seconds_left(self, fault: str) -> float:
         return self.began + self.size - time.monotonic() if self.fault == fault and self.begun.is_set() else 0
 
-    def lasts(self) -> bool:
-        return self.size > 0 if self.fault == "lost" else max(self.left("reset"), self.left("held")) > 0
+    def is_fault_active(self) -> bool:
+        if self.fault == "lost":
+            return self.size > 0
+        return max(self.seconds_left("reset"), self.seconds_left("held")) > 0
 
-    async def serve(self, near: asyncio.StreamReader, to_near: asyncio.StreamWriter) -> None:
-        far, to_far = await asyncio.open_connection("127.0.0.1", self.port)
-        both = [asyncio.create_task(self.forward(near, to_far)), asyncio.create_task(self.back(far, to_near))]
+    async def serve(self, client: asyncio.StreamReader, to_client: asyncio.StreamWriter) -> None:
+        store, to_store = await asyncio.open_connection("127.0.0.1", self.port)
+        both = [
+            asyncio.create_task(self.forward_requests(client, to_store)),
+            asyncio.create_task(self.forward_replies(store, to_client)),
+        ]
         with contextlib.suppress(asyncio.CancelledError):  # the end of the run
             await asyncio.wait(both, return_when=asyncio.FIRST_COMPLETED)
         for task in both:
             task.cancel()
-        to_near.close()
-        to_far.close()
+        to_client.close()
+        to_store.close()
         await asyncio.gather(*both, return_exceptions=True)
 
-    async def forward(self, near: asyncio.StreamReader, to_far: asyncio.StreamWriter) -> None:
-        while data := await near.read(65536):
+    async def forward_requests(self, client: asyncio.StreamReader, to_store: asyncio.StreamWriter) -> None:
+        while data := await client.read(65536):
             self.requests += data.count(b" HTTP/1.1\r\n")
             if self.fault and self.renewal in data and not self.begun.is_set():
                 self.began = time.monotonic()
                 self.begun.set()
-            if self.left("reset") > 0:
+            if self.seconds_left("reset") > 0:
                 return
             if self.fault == "lost" and self.begun.is_set() and self.size > 0:
                 self.size -= 1
-                await near.read()  # until the client gives up
+                await client.read()  # until the client gives up
                 return
-            to_far.write(data)
+            to_store.write(data)
 
-    async def back(self, far: asyncio.StreamReader, to_near: asyncio.StreamWriter) -> None:
+    async def forward_replies(self, store: asyncio.StreamReader, to_client: asyncio.StreamWriter) -> None:
         due = 0.0
-        while data := await far.read(65536):
+        while data := await store.read(65536):
             slow = self.size if self.fault == "slow" and self.begun.is_set() else 0
-            due = max(due + 0.001, time.monotonic() + max(slow, self.left("held")))
-            asyncio.get_running_loop().call_later(due - time.monotonic(), self.deliver, to_near, data)
+            due = max(due + 0.001, time.monotonic() + max(slow, self.seconds_left("held")))
+            asyncio.get_running_loop().call_later(due - time.monotonic(), self.deliver, to_client, data)
         await asyncio.sleep(due + 0.001 - time.monotonic())
 
     @staticmethod
-    def deliver(to_near: asyncio.StreamWriter, data: bytes) -> None:
-        if not to_near.is_closing():
-            to_near.write(data)
+    def deliver(to_client: asyncio.StreamWriter, data: bytes) -> None:
+        if not to_client.is_closing():
+            to_client.write(data)
 
 
 class Cluster:
-    """The processes of one cell."""
+    """The processes and the relay that measure one cell of the table."""
 
     def __init__(self, row: Row, directory: Path, starting: asyncio.Lock) -> None:
         self.row, self.directory, self.starting = row, directory, starting
@@ -166,7 +171,7 @@ class Cluster:
             joined = asyncio.Event()
             self.processes.append(process)
             self.readers.append(asyncio.create_task(self.read(process, joined)))
-            await happens(joined, 60)
+            await wait_for_event(joined, 60)
 
     async def read(self, process: asyncio.subprocess.Process, joined: asyncio.Event) -> None:
         assert process.stdout is not None
@@ -185,14 +190,14 @@ class Cluster:
                 process.kill()
 
 
-async def happens(event: asyncio.Event, seconds: float) -> bool:
+async def wait_for_event(event: asyncio.Event, seconds: float) -> bool:
     try:
         return await asyncio.wait_for(event.wait(), seconds)
     except asyncio.TimeoutError:
         return False
 
 
-async def survived(cluster: Cluster, fault: str) -> str:
+async def largest_fault_survived(cluster: Cluster, fault: str) -> str:
     """Returns the largest fault that the leader survived in all trials, and the next size."""
     row = cluster.row
     sizes = {"slow": row.latencies, "lost": (1, 2, 3) if row.lease < 90 else (2,)}.get(fault, row.outages)
@@ -203,18 +208,19 @@ async def survived(cluster: Cluster, fault: str) -> str:
             cluster.lost.clear()
             cluster.relay.arm(fault, size)
             await cluster.relay.begun.wait()
-            while cluster.relay.lasts() and not await happens(cluster.lost, 0.1):
+            while cluster.relay.is_fault_active() and not await wait_for_event(cluster.lost, 0.1):
                 pass
             ends = max(cluster.relay.began + row.lease, time.monotonic() + 4) + 1
-            if await happens(cluster.lost, max(30, 2 * row.lease) if fault == "slow" else ends - time.monotonic()):
+            timeout = max(30, 2 * row.lease) if fault == "slow" else ends - time.monotonic()
+            if await wait_for_event(cluster.lost, timeout):
                 return f"{largest:g} (not {size:g})"
             cluster.relay.arm("", 0)
         largest = size
     return f"{largest:g} or more"
 
 
-async def failover(cluster: Cluster, leader: asyncio.subprocess.Process) -> str:
-    """Returns the seconds from a kill to the next leader, and the requests in a minute at rest."""
+async def measure_failover(cluster: Cluster, leader: asyncio.subprocess.Process) -> str:
+    """Returns the seconds from a kill to the next leader, and the requests in an idle minute."""
     await asyncio.sleep(20)
     before = cluster.relay.requests
     await asyncio.sleep(60)
@@ -238,14 +244,14 @@ async def main(directory: Path) -> None:
     cells = [(Cluster(row, directory, starting), fault) for row in ROWS for fault in FAULTS]
 
     async def measure(cluster: Cluster, fault: str, leader: asyncio.subprocess.Process) -> str:
-        result = await (failover(cluster, leader) if fault == "kill" else survived(cluster, fault))
+        result = await (measure_failover(cluster, leader) if fault == "kill" else largest_fault_survived(cluster, fault))
         cluster.close()
         print(f"{cluster.row.name}, {fault}: {result} {cluster.reason}", file=sys.stderr, flush=True)
         return result
 
     try:
         leaders = await asyncio.gather(*(c.open(3 if fault == "kill" else c.row.instances) for c, fault in cells))
-        print("all have a leader", file=sys.stderr, flush=True)
+        print("every cluster has a leader; injecting faults now", file=sys.stderr, flush=True)
         results = await asyncio.gather(*(measure(c, fault, leader) for (c, fault), leader in zip(cells, leaders)))
     finally:
         for cluster, _ in cells:

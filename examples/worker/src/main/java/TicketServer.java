@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Gives each client the next number, as the machine at a counter does. The leader gives it; the other nodes name the leader. */
+/** Hands out consecutive ticket numbers to clients. Only the leader issues numbers; the other nodes redirect to it. */
 public final class TicketServer {
     private final int basePort;
     private final Path last;
@@ -56,7 +56,7 @@ public final class TicketServer {
                 out.println(answer());
             }
         } catch (IOException e) {
-            System.out.println("a client has left: " + e.getMessage());
+            System.out.println("the connection to a client failed: " + e.getMessage());
         }
     }
 
@@ -66,7 +66,8 @@ public final class TicketServer {
             election.runIfLeader(token -> number.set(guard.call(token, this::takeNumber)));
             return "your number is " + number;
         } catch (NotLeaderException | StaleTokenException e) {
-            return election.leadership().leader()
+            return election.leadership()
+                    .leader()
                     .map(leader -> "ask the leader at port " + (basePort + leader.number()))
                     .orElse("nobody leads now, ask again");
         }

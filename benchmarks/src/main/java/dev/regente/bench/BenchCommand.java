@@ -1,10 +1,10 @@
 package dev.regente.bench;
 
-import dev.regente.bench.election.ColdBench;
+import dev.regente.bench.election.ColdStartBench;
 import dev.regente.bench.election.DatabaseBench;
 import dev.regente.bench.election.ElectionsBench;
 import dev.regente.bench.election.FailoverBench;
-import dev.regente.bench.election.RestBench;
+import dev.regente.bench.election.IdleBench;
 import dev.regente.bench.sales.ChaosBench;
 import dev.regente.bench.sales.CrowdBench;
 import dev.regente.bench.sales.ImportBench;
@@ -23,8 +23,8 @@ import picocli.CommandLine.Spec;
         subcommands = {
             FailoverBench.class,
             DatabaseBench.class,
-            RestBench.class,
-            ColdBench.class,
+            IdleBench.class,
+            ColdStartBench.class,
             ElectionsBench.class,
             SalesBench.class,
             ChaosBench.class,
@@ -42,6 +42,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "say what to measure: failover, database, rest, cold, elections, sales, import, chaos, volume or crowd");
+                "name a benchmark to run: failover, database, rest, cold, elections, sales, import, chaos, volume or crowd");
     }
 }

@@ -1,6 +1,5 @@
 /**
- * {@code regente bench}: elections in {@link dev.regente.bench.election}, sales servers in {@link
- * dev.regente.bench.sales}. {@code regente sim bench}, for the simulator's engine, is in {@link
- * dev.regente.bench.engine}.
+ * The benchmark commands. {@code regente bench} measures elections ({@link dev.regente.bench.election}) and sales servers
+ * ({@link dev.regente.bench.sales}); {@code regente sim bench} measures the simulator ({@link dev.regente.bench.engine}).
  */
 package dev.regente.bench;

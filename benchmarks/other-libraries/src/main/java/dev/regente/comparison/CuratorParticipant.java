@@ -70,7 +70,7 @@ public final class CuratorParticipant {
     private void queryLeader() {
         try {
             String leader = latch.getLeader().getId();
-            // whether it leads itself, a participant learns from the listener of its latch
+            // this participant's own leadership is reported by the latch's listener
             if (!leader.isEmpty() && Integer.parseInt(leader) != self.id()) {
                 report(Integer.parseInt(leader));
             }

@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A candidate of fabric8's elector. Lease, renew deadline and retry period are as 15, 10 and 2, the defaults of Kubernetes. */
+/** A candidate in fabric8's leader election. Lease, renew deadline and retry period have Kubernetes' default ratio, 15:10:2. */
 public final class Fabric8Elector {
     private Fabric8Elector() {}
 
@@ -30,7 +30,8 @@ public final class Fabric8Elector {
                         .withRenewDeadline(lease.multipliedBy(10).dividedBy(15))
                         .withRetryPeriod(lease.multipliedBy(2).dividedBy(15))
                         .withReleaseOnCancel(true)
-                        .withLeaderCallbacks(new LeaderCallbacks(self::reportOwnLead, self::reportEndOfOwnLead, leader -> {}))
+                        .withLeaderCallbacks(
+                                new LeaderCallbacks(self::reportElected, self::reportRevoked, leader -> {}))
                         .build())
                 .build()
                 .start();

@@ -12,7 +12,7 @@ import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.UUID;
 
 /**
- * A JGroups member with the TCP stack that JGroups ships, and the same times as the others. The first member of the
+ * A JGroups member with the TCP stack that JGroups ships, and the same timeouts as the other libraries. The first member of the
  * view is the coordinator. A suspected member has one heartbeat's time to answer before it is expelled.
  */
 public final class JGroupsMember {

@@ -8,8 +8,8 @@ import java.sql.Statement;
 import java.time.Duration;
 
 /**
- * The database of libraries that elect by a lock in it. Their programs have two arguments more than {@link Peer}: its URL, and the lease in
- * milliseconds. A holder extends the lock each third of the lease, as Regente does.
+ * The database for libraries that elect a leader with a database lock. Their programs take the arguments of {@link Peer},
+ * then the JDBC URL and the lease in milliseconds. The holder extends its lock after each third of the lease, as Regente does.
  */
 record LockDatabase(HikariDataSource source, Duration lease) {
     private static final int CONNECTIONS = 2;
@@ -25,7 +25,8 @@ record LockDatabase(HikariDataSource source, Duration lease) {
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE TABLE IF NOT EXISTS " + table);
         } catch (SQLException e) {
-            System.out.println("another instance creates the table: " + e.getMessage());
+            System.out.println(
+                    "could not create the table, probably because another instance is creating it: " + e.getMessage());
         }
         return database;
     }

@@ -4,7 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The arguments of every program: {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY HEARTBEAT-MS TIMEOUT-MS}. */
+/** One measured node: its arguments, and the events that it prints for the benchmark. Every program takes the arguments
+ * {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY HEARTBEAT-MS TIMEOUT-MS}. */
 record Peer(int id, List<String> addresses, String directory, int heartbeatMillis, int timeoutMillis) {
 
     static Peer of(String[] args) {
@@ -24,34 +25,34 @@ record Peer(int id, List<String> addresses, String directory, int heartbeatMilli
         return Integer.parseInt(address().substring(address().indexOf(':') + 1));
     }
 
-    /** Reports that this node follows that leader from now on; 0 for none. */
+    /** Reports the leader that this node now knows; 0 for none. */
     void reportLeader(int leader) {
         long now = System.nanoTime();
         System.out.println("{\"event\":\"leader\",\"nanos\":" + now + ",\"leader\":" + leader + "}");
     }
 
-    /** Reports that this node takes part from now on, if it does not learn who leads. */
+    /** Reports that this node has joined the election. For libraries that do not tell followers who leads. */
     void reportJoined() {
         System.out.println("{\"event\":\"joined\",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    /** Reports that this node leads from now on, if the others do not learn of it. */
-    void reportOwnLead() {
+    /** Reports that this node has become the leader. For libraries that do not tell followers who leads. */
+    void reportElected() {
         System.out.println("{\"event\":\"leads\",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    /** Reports that this node leads no more. */
-    void reportEndOfOwnLead() {
+    /** Reports that this node is no longer the leader. */
+    void reportRevoked() {
         System.out.println("{\"event\":\"revoked\",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    /** Runs until the process is terminated or its parent has ended. Calls {@code leave} first, unless killed. */
+    /** Runs until the process is terminated or its parent has exited. Calls {@code leave} first, unless killed. */
     static void run(Runnable leave) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(leave));
         awaitEndOfInput();
     }
 
-    /** Ends the process when its standard input ends, which is a pipe from its parent. */
+    /** Exits the process when its standard input, a pipe from its parent, is closed. */
     static void awaitEndOfInput() throws IOException {
         while (System.in.read() >= 0) {
             // ignore the input: only its end matters

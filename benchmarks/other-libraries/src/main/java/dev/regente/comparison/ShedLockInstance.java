@@ -9,8 +9,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
 
 /**
- * An instance that leads while it holds a lock of ShedLock, which has locks for jobs and no leaders. Each third of the lease it tries to get
- * the lock, like a scheduled job, or extends it.
+ * An instance that counts as the leader while it holds a ShedLock lock, because ShedLock has no leader election. After each
+ * third of the lease it extends the lock, or tries to acquire it as a scheduled job would.
  */
 public final class ShedLockInstance {
     private static final String TABLE =
@@ -55,7 +55,7 @@ public final class ShedLockInstance {
                 ? held.get().extend(database.lease(), Duration.ZERO)
                 : locks.lock(new LockConfiguration(Instant.now(), "leader", database.lease(), Duration.ZERO));
         if (!led && held.isPresent()) {
-            self.reportOwnLead();
+            self.reportElected();
         }
     }
 

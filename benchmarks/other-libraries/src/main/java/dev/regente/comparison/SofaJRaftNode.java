@@ -15,14 +15,14 @@ import java.nio.file.Path;
 /** A SOFAJRaft node that appends no entries and reports the leader of the group. Its log and its vote are on disk. */
 public final class SofaJRaftNode {
     /** The limit of the random addition to the election timeout; a second by default. */
-    private static final int MOST_DELAY_MILLIS = 300;
+    private static final int MAX_ELECTION_DELAY_MILLIS = 300;
 
     private SofaJRaftNode() {}
 
-    private static final class Watcher extends StateMachineAdapter {
+    private static final class LeaderReporter extends StateMachineAdapter {
         private final Peer self;
 
-        Watcher(Peer self) {
+        LeaderReporter(Peer self) {
             this.self = self;
         }
 
@@ -64,7 +64,7 @@ public final class SofaJRaftNode {
         group.parse(String.join(",", self.addresses()));
         RaftOptions raft = new RaftOptions();
         raft.setElectionHeartbeatFactor(Math.max(1, self.timeoutMillis() / self.heartbeatMillis()));
-        raft.setMaxElectionDelayMs(MOST_DELAY_MILLIS);
+        raft.setMaxElectionDelayMs(MAX_ELECTION_DELAY_MILLIS);
         NodeOptions options = new NodeOptions();
         options.setRaftOptions(raft);
         options.setElectionTimeoutMs(self.timeoutMillis());
@@ -72,7 +72,7 @@ public final class SofaJRaftNode {
         options.setLogUri(directory.resolve("log").toString());
         options.setRaftMetaUri(directory.resolve("meta").toString());
         options.setSnapshotIntervalSecs(0);
-        options.setFsm(new Watcher(self));
+        options.setFsm(new LeaderReporter(self));
         RaftGroupService service = new RaftGroupService("comparison", PeerId.parsePeer(self.address()), options);
         service.start();
         Peer.run(service::shutdown);

@@ -28,7 +28,7 @@ public final class SpringIntegrationInstance {
             @Override
             public void onGranted(Context context) {
                 super.onGranted(context);
-                self.reportOwnLead();
+                self.reportElected();
             }
         };
         LockRegistryLeaderInitiator initiator =

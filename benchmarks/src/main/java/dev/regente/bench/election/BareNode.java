@@ -21,13 +21,12 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * The minimal cost of a change of the leader in Java on this machine and disk: the same rounds of messages and writes
- * as for a real one, and nothing else. One thread does everything. There is no protocol and no check, and a second
- * failure is not survived.
+ * A baseline node that shows the minimal cost of a failover in Java on this machine and disk. It performs the same message
+ * rounds and disk writes as a real node, on one thread. It has no safety checks, and does not survive a second failure.
  *
  * <p>The successor of a leader is the highest other node. When a leader is killed, its successor asks the others and
  * writes a block to disk. Then, or at once if the leader asked it to take over, a majority writes and answers one more
- * message. A line on standard input or SIGTERM makes a leader hand over.
+ * message. A line on standard input or SIGTERM makes a leader transfer its leadership.
  *
  * <p>Arguments: own id, all addresses as {@code 1=host:port,2=...}, the file to write to, milliseconds between the
  * heartbeats of the leader or 0. Prints {@code leader} lines as {@code regente node} does.
@@ -47,10 +46,10 @@ public final class BareNode {
 
     /** The steps of a successor. Each begins when a majority has answered the request of the previous step. */
     private enum Step {
-        NOTHING,
-        ASKS,
-        WRITES,
-        CONFIRMS
+        IDLE,
+        PRE_VOTE,
+        VOTE,
+        CONFIRM
     }
 
     private final int self;
@@ -59,10 +58,10 @@ public final class BareNode {
     private final FileChannel disk;
     private final Selector selector = Selector.open();
     private final Map<Integer, SocketChannel> peers = new TreeMap<>();
-    private final CountDownLatch handedOver = new CountDownLatch(1);
-    private volatile boolean handOverRequested;
+    private final CountDownLatch transferSent = new CountDownLatch(1);
+    private volatile boolean transferRequested;
     private int leader;
-    private Step step = Step.NOTHING;
+    private Step step = Step.IDLE;
 
     /** The number of the successor's last request, and how many nodes have answered it, including this one. */
     private int request;
@@ -74,7 +73,7 @@ public final class BareNode {
         this.ports = ports;
         this.heartbeatMillis = heartbeatMillis;
         this.disk = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-        write();
+        writeBlock();
     }
 
     /** Runs until it is killed or its standard input ends. */
@@ -88,7 +87,7 @@ public final class BareNode {
         boolean first = Files.notExists(file);
         BareNode node = new BareNode(Integer.parseInt(args[0]), ports, file, Long.parseLong(args[3]));
         node.connect(first);
-        Runtime.getRuntime().addShutdownHook(new Thread(node::handOverAndEnd));
+        Runtime.getRuntime().addShutdownHook(new Thread(node::transferBeforeExit));
         Waits.inBackground("console", node::readConsole);
         node.run();
     }
@@ -97,7 +96,7 @@ public final class BareNode {
         try {
             for (int read = System.in.read(); read >= 0; read = System.in.read()) {
                 if (read == '\n') {
-                    handOver();
+                    requestTransfer();
                 }
             }
             System.exit(0);
@@ -106,15 +105,15 @@ public final class BareNode {
         }
     }
 
-    private void handOver() {
-        handOverRequested = true;
+    private void requestTransfer() {
+        transferRequested = true;
         selector.wakeup();
     }
 
-    private void handOverAndEnd() {
-        handOver();
+    private void transferBeforeExit() {
+        requestTransfer();
         try {
-            handedOver.await();
+            transferSent.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -134,7 +133,7 @@ public final class BareNode {
             }
         }
         if (first && self == ports.length - 1) {
-            lead();
+            becomeLeader();
         }
     }
 
@@ -161,22 +160,22 @@ public final class BareNode {
     private void run() throws IOException {
         long next = System.nanoTime();
         while (true) {
-            selector.select(this::serve, heartbeatMillis);
+            selector.select(this::handleReadyKey, heartbeatMillis);
             if (heartbeatMillis > 0 && leader == self && System.nanoTime() - next >= 0) {
                 next = System.nanoTime() + heartbeatMillis * 1_000_000;
                 sendAll(ASK, 0);
             }
-            if (handOverRequested) {
-                handOverRequested = false;
+            if (transferRequested) {
+                transferRequested = false;
                 if (leader == self) {
                     send(peers.get(successorOf(self)), TAKE_OVER, 0);
                 }
-                handedOver.countDown();
+                transferSent.countDown();
             }
         }
     }
 
-    private void serve(SelectionKey key) {
+    private void handleReadyKey(SelectionKey key) {
         try {
             if (key.isAcceptable()) {
                 register(((ServerSocketChannel) key.channel()).accept());
@@ -194,10 +193,10 @@ public final class BareNode {
             }
             if (read < 0) {
                 channel.close();
-                boolean leaderEnded = channel.equals(peers.get(leader));
+                boolean leaderExited = channel.equals(peers.get(leader));
                 peers.values().remove(channel);
-                if (leaderEnded && self == successorOf(leader)) {
-                    next(Step.ASKS);
+                if (leaderExited && self == successorOf(leader)) {
+                    beginStep(Step.PRE_VOTE);
                 }
             }
         } catch (IOException e) {
@@ -226,41 +225,41 @@ public final class BareNode {
                 }
             }
             case LEADER -> reportLeader(from);
-            case TAKE_OVER -> next(Step.WRITES);
+            case TAKE_OVER -> beginStep(Step.VOTE);
             case ASK -> send(channel, ANSWER, number);
             case WRITE -> {
-                write();
+                writeBlock();
                 send(channel, ANSWER, number);
             }
             default -> {
                 if (number == request && ++answers == (ports.length - 1) / 2 + 1) {
-                    next(step == Step.ASKS ? Step.WRITES : step == Step.WRITES ? Step.CONFIRMS : Step.NOTHING);
+                    beginStep(step == Step.PRE_VOTE ? Step.VOTE : step == Step.VOTE ? Step.CONFIRM : Step.IDLE);
                 }
             }
         }
     }
 
-    private void next(Step now) throws IOException {
+    private void beginStep(Step now) throws IOException {
         Step before = step;
         step = now;
         answers = 1;
         request++;
         switch (now) {
-            case ASKS, CONFIRMS -> sendAll(ASK, request);
-            case WRITES -> {
-                if (before == Step.ASKS) {
-                    write(); // this node writes its own promise before it asks its peers for theirs
+            case PRE_VOTE, CONFIRM -> sendAll(ASK, request);
+            case VOTE -> {
+                if (before == Step.PRE_VOTE) {
+                    writeBlock(); // this node stores its own vote before it asks its peers for theirs
                 }
                 sendAll(WRITE, request);
-                if (before != Step.ASKS) {
-                    write();
+                if (before != Step.PRE_VOTE) {
+                    writeBlock();
                 }
             }
-            case NOTHING -> lead();
+            case IDLE -> becomeLeader();
         }
     }
 
-    private void lead() throws IOException {
+    private void becomeLeader() throws IOException {
         sendAll(LEADER, 0);
         reportLeader(self);
     }
@@ -280,13 +279,13 @@ public final class BareNode {
         ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES);
         message.put(0, kind).put(1, (byte) self).putInt(2, number);
         try {
-            peer.write(message); // so short a message fits into the buffer if the last one has been read
+            peer.write(message); // one write is enough: the message is short, and the peer has read the last one
         } catch (IOException e) {
-            return; // the peer has ended, which the selector reports too
+            return; // the peer has exited; the selector reports that too
         }
     }
 
-    private void write() throws IOException {
+    private void writeBlock() throws IOException {
         disk.write(ByteBuffer.allocateDirect(BLOCK_BYTES), 0);
         disk.force(false);
     }

@@ -6,15 +6,23 @@ import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The options of every measurement of elections. */
+/** The command-line options that all election benchmarks share. */
 final class ClusterOptions {
-    @Option(names = "--nodes", split = ",", defaultValue = "3", description = "Voters; several to compare (3).")
+    @Option(
+            names = "--nodes",
+            split = ",",
+            defaultValue = "3",
+            description = "Number of voters; give several to compare them (3).")
     List<Integer> sizes;
 
     @Option(names = "--algorithm", split = ",", defaultValue = "bully", description = "bully, ring or both (bully).")
     List<String> algorithms;
 
-    @Option(names = "--safety", split = ",", defaultValue = "tokens,leased", description = "Levels (tokens,leased).")
+    @Option(
+            names = "--safety",
+            split = ",",
+            defaultValue = "tokens,leased",
+            description = "Safety levels to measure (tokens,leased).")
     List<String> levels;
 
     @Mixin
@@ -22,7 +30,7 @@ final class ClusterOptions {
 
     /** Rejects impossible sizes and times. */
     void check() {
-        sizes.forEach(nodes -> Measurement.between("--nodes", nodes, 2, 9));
+        sizes.forEach(nodes -> Measurement.requireBetween("--nodes", nodes, 2, 9));
         if (timing.heartbeat().isZero()
                 || timing.timeout().isZero()
                 || timing.lease().isZero()) {
@@ -31,10 +39,11 @@ final class ClusterOptions {
     }
 
     /** Returns the number of nodes, for a measurement that compares neither sizes nor algorithms. */
-    int onlySize() {
+    int requireSingleSize() {
         check();
         if (sizes.size() != 1 || algorithms.size() != 1) {
-            throw new IllegalArgumentException("give one number of --nodes and one --algorithm here");
+            throw new IllegalArgumentException(
+                    "this benchmark takes only one value for --nodes and one for --algorithm");
         }
         return sizes.get(0);
     }

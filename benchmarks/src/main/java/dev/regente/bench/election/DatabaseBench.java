@@ -17,21 +17,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench database}: injects faults into instances that elect by a PostgreSQL, and checks what they report. */
+/** {@code regente bench database}: injects faults into an election that uses PostgreSQL, and checks its guarantees. */
 @Command(
         name = "database",
         header = "Tests an election on PostgreSQL under faults.",
         description =
-                "Injects faults into instances whose leader a PostgreSQL confirms: they are killed, paused and cut off from"
-                        + " each other, and the database refuses connections, is full, read-only or restarts. No token may be given twice,"
-                        + " a guarded table may never go back, and at leased two instances may never lead at one time. The programs of"
+                "Injects faults into instances that use PostgreSQL as their lease store: they are killed, paused and cut off from"
+                        + " each other, and the database refuses connections, is full, read-only or restarts. It checks that no token is issued twice,"
+                        + " that a guarded table accepts no stale token, and that at the level leased two instances never lead at once. The programs of"
                         + " PostgreSQL must be on the PATH; they do not run as root.")
 public final class DatabaseBench extends Measurement {
-    private static final String BACKWARDS =
-            "SELECT COUNT(*) FROM (SELECT token < LAG(token) OVER (ORDER BY id) AS back FROM " + DatabaseNode.WORK
+    private static final String COUNT_STALE_WRITES =
+            "SELECT COUNT(*) FROM (SELECT token < LAG(token) OVER (ORDER BY id) AS back FROM " + DatabaseNode.WORK_TABLE
                     + ") AS steps WHERE back";
 
-    private static final long LONGEST_START_NANOS = 180_000_000_000L;
+    private static final long START_TIMEOUT_NANOS = 180_000_000_000L;
 
     private enum Fault {
         KILL,
@@ -65,8 +65,8 @@ public final class DatabaseBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        sizes.forEach(size -> between("--instances", size, 1, 64));
-        between("--minutes", minutes, 0.01, 10_000);
+        sizes.forEach(size -> requireBetween("--instances", size, 1, 64));
+        requireBetween("--minutes", minutes, 0.01, 10_000);
         report.begin(
                 "Chaos with a database",
                 "Every few seconds, one fault begins and lasts 0.5 to 4 seconds. *Violations* are tokens"
@@ -95,7 +95,7 @@ public final class DatabaseBench extends Measurement {
                             DatabaseNode.class.getName(),
                             List.of(database.url(), level, "" + lease));
                 })) {
-            instances.listener((id, line) -> add(history, id + "." + starts.get(id), line.split(" ")));
+            instances.listener((id, line) -> recordOutputLine(history, id + "." + starts.get(id), line.split(" ")));
             instances.startAll();
             awaitLeader(history);
             Random random = new Random(seed);
@@ -104,7 +104,7 @@ public final class DatabaseBench extends Measurement {
                 Pause.millis(1_000 + random.nextInt(4_000));
                 Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
                 faults.merge(fault, 1, Integer::sum);
-                // mostly the leader: faults of others change little
+                // most faults hit the leader, because faults of followers change little
                 String leader = history.lastLeader();
                 int victim = leader.isEmpty() || random.nextInt(4) == 0
                         ? 1 + random.nextInt(size)
@@ -112,8 +112,8 @@ public final class DatabaseBench extends Measurement {
                 inject(fault, victim, 500 + random.nextInt(3_500), database, instances);
             }
             Pause.millis(3 * lease);
-            long writes = database.read("SELECT COUNT(*) FROM " + DatabaseNode.WORK);
-            long backwards = database.read(BACKWARDS);
+            long writes = database.queryNumber("SELECT COUNT(*) FROM " + DatabaseNode.WORK_TABLE);
+            long staleWrites = database.queryNumber(COUNT_STALE_WRITES);
             List<String> violations = history.violations(level.equals("leased"));
             violations.forEach(this::warn);
             report.row(
@@ -121,31 +121,31 @@ public final class DatabaseBench extends Measurement {
                     size,
                     level,
                     faults.toString().replaceAll("[{}]", "").replace('=', ' ').toLowerCase(Locale.ROOT),
-                    history.tokens(),
+                    history.tokenCount(),
                     writes,
-                    violations.size() + backwards);
-            return violations.isEmpty() && backwards == 0 && writes > 0;
+                    violations.size() + staleWrites);
+            return violations.isEmpty() && staleWrites == 0 && writes > 0;
         } catch (SQLException e) {
             throw new IOException("PostgreSQL: " + e.getMessage(), e);
         }
     }
 
-    /** Many processes take a while to start, in which a fault would show nothing. */
+    /** Waits for the first leader, because faults would test nothing while the processes are still starting. */
     private static void awaitLeader(LeadHistory history) throws IOException, InterruptedException {
-        long end = System.nanoTime() + LONGEST_START_NANOS;
+        long end = System.nanoTime() + START_TIMEOUT_NANOS;
         while (history.lastLeader().isEmpty()) {
             if (System.nanoTime() - end > 0) {
-                throw new IOException("no instance has become leader in three minutes");
+                throw new IOException("no instance became the leader within three minutes");
             }
             Pause.millis(100);
         }
     }
 
-    private static void add(LeadHistory history, String process, String[] words) {
+    private static void recordOutputLine(LeadHistory history, String process, String[] words) {
         if (words[0].equals("elected")) {
-            history.elected(process, Long.parseLong(words[1]));
+            history.recordElection(process, Long.parseLong(words[1]));
         } else if (words[0].equals("lead")) {
-            history.led(new LeadHistory.Lead(
+            history.recordInterval(new LeadHistory.Lead(
                     process, Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3])));
         }
     }

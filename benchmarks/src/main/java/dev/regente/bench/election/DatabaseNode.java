@@ -26,28 +26,28 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * An instance that shares only a database with the others. It looks again and again whether it leads, and prints {@code lead TOKEN FROM
- * UNTIL}, with the first and the last time at which it did. As the leader it writes its token to a guarded table.
+ * A process of {@link DatabaseBench}, which shares only a database with the others. It polls whether it is the leader, and
+ * prints {@code lead TOKEN FROM UNTIL} for each interval in which it was. As the leader it writes its token to a guarded table.
  *
  * <p>Arguments: the URL of the database, level, lease in milliseconds.
  */
 public final class DatabaseNode {
     /** The table with the tokens of all writes, in their order. */
-    static final String WORK = "bench_work";
+    static final String WORK_TABLE = "bench_work";
 
     /** The command that cuts the connections with the other instances. */
     static final String CUT = "cut";
 
-    /** The command that restores them. */
+    /** The command that restores the connections with the other instances. */
     static final String JOIN = "join";
 
-    /** The command that leaves no free connection with the database for a while. */
+    /** The command that exhausts the connection pool for a while. */
     static final String BUSY = "busy";
 
     private static final JdbcGuard GUARD = JdbcGuard.of("bench");
     private static final int CONNECTIONS = 3;
     private static final long BUSY_MILLIS = 3_000;
-    private static final long PAUSE_NANOS = 500_000;
+    private static final long POLL_NANOS = 500_000;
     private static final long PRINT_NANOS = 20_000_000;
 
     private DatabaseNode() {}
@@ -60,7 +60,7 @@ public final class DatabaseNode {
         config.setConnectionTimeout(1_000);
         config.setInitializationFailTimeout(60_000);
         HikariDataSource database = new HikariDataSource(config);
-        prepare(database);
+        createTables(database);
         Election election = Election.builder("bench")
                 .register(JdbcRegister.of(database))
                 .bind("127.0.0.1:0")
@@ -68,25 +68,26 @@ public final class DatabaseNode {
                 .lease(Duration.ofMillis(Long.parseLong(args[2])))
                 .onElected(lead -> System.out.println("elected " + lead.token()))
                 .build();
-        start(election);
-        Waits.inBackground("commands", () -> obey(election, database));
-        Waits.inBackground("work", () -> work(election, database));
+        startWithRetries(election);
+        Waits.inBackground("commands", () -> executeCommands(election, database));
+        Waits.inBackground("work", () -> writeWhileLeader(election, database));
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
-        watch(election);
+        printLeadershipIntervals(election);
     }
 
-    private static void prepare(HikariDataSource database) throws SQLException {
+    private static void createTables(HikariDataSource database) throws SQLException {
         GUARD.prepare(database);
         try (Connection connection = database.getConnection();
                 Statement statement = connection.createStatement()) {
-            statement.execute("CREATE TABLE IF NOT EXISTS " + WORK + " (id BIGSERIAL PRIMARY KEY, token BIGINT)");
+            statement.execute("CREATE TABLE IF NOT EXISTS " + WORK_TABLE + " (id BIGSERIAL PRIMARY KEY, token BIGINT)");
         } catch (SQLException e) {
-            System.out.println("another instance creates the table: " + e.getMessage());
+            System.out.println(
+                    "could not create the table, probably because another instance is creating it: " + e.getMessage());
         }
     }
 
-    /** Prints the times of each lead: it is certain that this instance led from the first to the last one. */
-    private static void watch(Election election) {
+    /** Prints the intervals during which this instance was certainly the leader. Never returns. */
+    private static void printLeadershipIntervals(Election election) {
         long token = 0;
         long from = 0;
         long until = 0;
@@ -106,46 +107,47 @@ public final class DatabaseNode {
                 from = after;
             }
             until = before;
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(POLL_NANOS);
         }
     }
 
-    private static void work(Election election, HikariDataSource database) {
+    private static void writeWhileLeader(Election election, HikariDataSource database) {
         while (true) {
             try {
                 Lead lead = election.lead().orElse(null);
                 if (lead != null) {
-                    GUARD.inTransaction(database, lead.token(), connection -> write(connection, lead.token()));
+                    GUARD.inTransaction(database, lead.token(), connection -> insertToken(connection, lead.token()));
                 }
             } catch (SQLException | StaleTokenException | IllegalStateException e) {
                 // the database has a fault, or another instance leads
-                LockSupport.parkNanos(10 * PAUSE_NANOS);
+                LockSupport.parkNanos(10 * POLL_NANOS);
             }
-            LockSupport.parkNanos(10 * PAUSE_NANOS);
+            LockSupport.parkNanos(10 * POLL_NANOS);
         }
     }
 
-    private static void write(Connection connection, long token) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement("INSERT INTO " + WORK + " (token) VALUES (?)")) {
+    private static void insertToken(Connection connection, long token) throws SQLException {
+        try (PreparedStatement insert =
+                connection.prepareStatement("INSERT INTO " + WORK_TABLE + " (token) VALUES (?)")) {
             insert.setLong(1, token);
             insert.executeUpdate();
         }
     }
 
-    private static void start(Election election) throws InterruptedException {
+    private static void startWithRetries(Election election) throws InterruptedException {
         while (true) {
             try {
                 election.start();
                 return;
             } catch (ElectionStartException e) {
-                System.out.println("starts again: " + e.getMessage());
+                System.out.println("the election did not start; retrying: " + e.getMessage());
                 Pause.millis(200);
             }
         }
     }
 
-    /** Reads commands until the process that has started this one ends. */
-    private static void obey(Election election, HikariDataSource database) {
+    /** Executes commands from standard input, and halts this process when its parent exits. */
+    private static void executeCommands(Election election, HikariDataSource database) {
         BufferedReader commands = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try {
             for (String line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -153,11 +155,11 @@ public final class DatabaseNode {
                     case CUT -> election.control().isolate(true);
                     case JOIN -> election.control().isolate(false);
                     case BUSY -> useAllConnections(database);
-                    default -> throw new IOException("an unknown command: " + line);
+                    default -> throw new IOException("unknown command: " + line);
                 }
             }
         } catch (IOException | SQLException | InterruptedException e) {
-            System.out.println("ends: " + e.getMessage());
+            System.out.println("exiting after an error: " + e.getMessage());
         }
         Runtime.getRuntime().halt(1);
     }
@@ -170,7 +172,7 @@ public final class DatabaseNode {
             }
             Pause.millis(BUSY_MILLIS);
         } catch (SQLException e) {
-            System.out.println("took only " + taken.size() + " connections: " + e.getMessage());
+            System.out.println("could borrow only " + taken.size() + " of the pool's connections: " + e.getMessage());
         } finally {
             for (Connection connection : taken) {
                 connection.close();

@@ -16,11 +16,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench elections}: many named elections on the same nodes. */
+/** {@code regente bench elections}: measures nodes that run many named elections. */
 @Command(
         name = "elections",
         header = "Measures nodes with many named elections.",
-        description = "Measures nodes with many named elections: their cost at rest, and their failover after a kill.")
+        description =
+                "Measures nodes with many named elections: their cost while idle, and their failover after a kill.")
 public final class ElectionsBench extends Measurement {
     @Mixin
     private ClusterOptions options;
@@ -29,34 +30,34 @@ public final class ElectionsBench extends Measurement {
             names = "--count",
             split = ",",
             defaultValue = "1,100,1000",
-            description = "Elections on each node; several to compare (1,100,1000).")
+            description = "Number of elections on each node; give several to compare them (1,100,1000).")
     private List<Integer> counts;
 
-    @Option(names = "--trials", defaultValue = "10", description = "How many kills for each count (10).")
+    @Option(names = "--trials", defaultValue = "10", description = "Number of kills for each value of --count (10).")
     private int trials;
 
     @Option(
             names = "--warm",
             defaultValue = "10s",
             converter = DurationConverter.class,
-            description = "Warm-up time before the cost at rest is measured (10s).")
+            description = "Warm-up time before the idle cost is measured (10s).")
     private Duration warm;
 
     @Option(
             names = "--window",
             defaultValue = "20s",
             converter = DurationConverter.class,
-            description = "Measuring time for the cost at rest (20s).")
+            description = "How long the idle cost is measured (20s).")
     private Duration window;
 
-    /** The cost of a node at rest with this number of elections. */
+    /** The cost of an idle node with this number of elections. */
     private record Cost(String level, int count, ProcessCost.Mean mean) {}
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        int size = options.onlySize();
-        between("--trials", trials, 1, 1_000);
-        counts.forEach(count -> between("--count", count, 1, 10_000));
+        int size = options.requireSingleSize();
+        requireBetween("--trials", trials, 1, 1_000);
+        counts.forEach(count -> requireBetween("--count", count, 1, 10_000));
         NodePrograms programs = NodePrograms.of(options);
         report.begin(
                 "Many elections",
@@ -72,7 +73,7 @@ public final class ElectionsBench extends Measurement {
             for (int count : counts) {
                 NodeCluster.Command command = programs.manyElections(options.algorithms.get(0), level, count);
                 try (NodeCluster cluster = new NodeCluster(size, newDirectory(), command)) {
-                    allAgree(cluster, count, 0);
+                    awaitAgreement(cluster, count, 0);
                     Pause.millis(warm.toMillis());
                     List<ProcessCost> before = cluster.costs();
                     Pause.millis(window.toMillis());
@@ -80,7 +81,9 @@ public final class ElectionsBench extends Measurement {
                     costs.add(new Cost(level, count, cost));
                     Timings half = new Timings();
                     Timings all = new Timings();
-                    while (all.size() < trials && allAgree(cluster, count, 0) && trial(cluster, count, half, all)) {
+                    while (all.size() < trials
+                            && awaitAgreement(cluster, count, 0)
+                            && runTrial(cluster, count, half, all)) {
                         // the trial in the condition adds its time to the results
                     }
                     held &= all.size() == trials;
@@ -99,12 +102,12 @@ public final class ElectionsBench extends Measurement {
             }
         }
         if (counts.size() > 1) {
-            reportCostOfOneMore(report, costs);
+            reportCostPerElection(report, costs);
         }
         return held;
     }
 
-    private void reportCostOfOneMore(Report report, List<Cost> costs) {
+    private void reportCostPerElection(Report report, List<Cost> costs) {
         report.line("\nCost of each additional election for an idle node, from the smallest to the largest number:");
         report.columns("level | CPU µs/s | bytes/s | KiB");
         for (int i = 0; i < costs.size(); i += counts.size()) {
@@ -121,19 +124,20 @@ public final class ElectionsBench extends Measurement {
     }
 
     /** Kills the node that leads most elections. Returns false if the others did not agree on new leaders. */
-    private boolean trial(NodeCluster cluster, int count, Timings half, Timings all)
+    private boolean runTrial(NodeCluster cluster, int count, Timings half, Timings all)
             throws InterruptedException, IOException {
         Pause.millis(2_000);
         int victim = cluster.processes().ids().stream()
-                .max(Comparator.comparingInt(node -> ledBy(cluster, count, node).size()))
+                .max(Comparator.comparingInt(
+                        node -> electionsLedBy(cluster, count, node).size()))
                 .orElseThrow();
-        List<Integer> led = ledBy(cluster, count, victim);
+        List<Integer> led = electionsLedBy(cluster, count, victim);
         long before = System.nanoTime();
         cluster.processes().kill(victim);
-        if (!allAgree(cluster, count, victim)) {
+        if (!awaitAgreement(cluster, count, victim)) {
             return false;
         }
-        List<Integer> rest = cluster.without(victim);
+        List<Integer> rest = cluster.nodesExcept(victim);
         Timings each = new Timings();
         led.forEach(election -> each.addNanos(cluster.nanosToAgree(election, rest, rest.size(), before)));
         half.add(each.quantile(0.5));
@@ -142,18 +146,18 @@ public final class ElectionsBench extends Measurement {
         return true;
     }
 
-    private static List<Integer> ledBy(NodeCluster cluster, int count, int node) {
+    private static List<Integer> electionsLedBy(NodeCluster cluster, int count, int node) {
         return IntStream.range(0, count)
                 .filter(election -> cluster.leader(election, node) == node)
                 .boxed()
                 .toList();
     }
 
-    /** Waits until all nodes except this one agree in all elections. */
-    private boolean allAgree(NodeCluster cluster, int count, int except) throws InterruptedException {
-        boolean agree = cluster.awaitLeaders(count, cluster.without(except), except, Duration.ofMinutes(2));
+    /** Waits until all nodes but {@code except} agree on the leader of every election. Returns false if they do not. */
+    private boolean awaitAgreement(NodeCluster cluster, int count, int except) throws InterruptedException {
+        boolean agree = cluster.awaitLeaders(count, cluster.nodesExcept(except), except, Duration.ofMinutes(2));
         if (!agree) {
-            warn("no agreement; " + cluster.lastOutput());
+            warn("the nodes did not agree on the leaders of all elections; " + cluster.lastOutput());
         }
         return agree;
     }

@@ -22,14 +22,15 @@ import java.util.concurrent.CountDownLatch;
  * A program that embeds the library as the guide shows it, and prints each change of the leader as a line of JSON.
  *
  * <p>Arguments: own id, all addresses, the data directory, algorithm, level, number of named elections; heartbeat, timeout
- * and lease in milliseconds. With the URL of a database in place of the addresses, the database confirms the leader, and in place of the
- * directory is the name of the cluster. Then the program prints only when it leads itself, because the numbers of the others are not ids.
+ * and lease in milliseconds. To use a lease store, pass its URL instead of the addresses, and the cluster name instead of
+ * the directory. The program then reports only its own leadership, because the store assigns the node numbers, which do
+ * not match the ids of the processes.
  */
 public final class EmbeddedNode {
     /** The argument for one election without a name, in place of a number of named elections. */
     static final int ONE_ELECTION = 0;
 
-    /** In place of the addresses: the Leases of {@code KUBECONFIG}. The path of a shared key may follow. */
+    /** The URL prefix that selects the Kubernetes Leases of {@code KUBECONFIG}. The path of a shared key may follow. */
     static final String KUBERNETES = "kubernetes:";
 
     private static final String DATABASE = "jdbc:";
@@ -46,11 +47,12 @@ public final class EmbeddedNode {
                 .lease(millis(args[8]));
         int elections = Integer.parseInt(args[5]);
         if (elections == ONE_ELECTION) {
-            boolean isByDatabase = args[1].startsWith(DATABASE) || args[1].startsWith(KUBERNETES);
-            Election election = builder.listener(isByDatabase ? EmbeddedNode::printOwnLead : event -> print(0, event))
+            boolean usesLeaseStore = args[1].startsWith(DATABASE) || args[1].startsWith(KUBERNETES);
+            Election election = builder.listener(
+                            usesLeaseStore ? EmbeddedNode::printOwnLeadership : event -> printLeaderChange(0, event))
                     .build()
                     .start();
-            if (isByDatabase) {
+            if (usesLeaseStore) {
                 System.out.println("{\"event\":\"joined\",\"nanos\":" + System.nanoTime() + "}");
             }
             Runtime.getRuntime().addShutdownHook(new Thread(election::close));
@@ -63,7 +65,7 @@ public final class EmbeddedNode {
                 int number = i;
                 node.election("duty-" + i)
                         .spread()
-                        .listener(event -> print(number, event))
+                        .listener(event -> printLeaderChange(number, event))
                         .open();
             }
         }
@@ -96,13 +98,13 @@ public final class EmbeddedNode {
         return Duration.ofMillis(Long.parseLong(text));
     }
 
-    private static void printOwnLead(ElectionEvent event) {
+    private static void printOwnLeadership(ElectionEvent event) {
         if (event.kind() == ElectionEvent.Kind.ELECTED) {
             System.out.println("{\"event\":\"leads\",\"nanos\":" + event.nanos() + "}");
         }
     }
 
-    private static void print(int election, ElectionEvent event) {
+    private static void printLeaderChange(int election, ElectionEvent event) {
         if (event.kind() == ElectionEvent.Kind.LEADER) {
             int leader = event.node() == null ? 0 : event.node().number();
             System.out.println("{\"event\":\"leader\",\"election\":" + election + ",\"leader\":" + leader

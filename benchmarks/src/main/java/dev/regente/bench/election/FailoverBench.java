@@ -25,7 +25,7 @@ public final class FailoverBench extends Measurement {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--trials", defaultValue = "20", description = "Trials of each kind (20).")
+    @Option(names = "--trials", defaultValue = "20", description = "Number of trials for each row of the table (20).")
     private int trials;
 
     @Option(
@@ -33,14 +33,15 @@ public final class FailoverBench extends Measurement {
             split = ",",
             defaultValue = "kill,pause,stop,hand-off",
             description =
-                    "kill (SIGKILL), pause (SIGSTOP, later SIGCONT), stop (SIGTERM), hand-off (a leadership transfer), floor (a transfer between bare programs alone); not on Windows: pause, stop"
+                    "How the leader is removed: kill (SIGKILL), pause (SIGSTOP, later SIGCONT), stop (SIGTERM), hand-off (a leadership"
+                            + " transfer) or floor (a transfer between the baseline programs of --floor). Windows has no pause and no stop"
                             + " (kill,pause,stop,hand-off).")
     private List<String> modes;
 
     @Option(
             names = "--floor",
-            description = "Also measure bare programs, in turn with each kill, stop and hand-off: they send the same"
-                    + " rounds of messages and write the same, and do nothing else.")
+            description = "Also measure a baseline for kill, stop and hand-off: bare programs that send the same"
+                    + " messages and make the same disk writes, and do nothing else.")
     private boolean floor;
 
     @Option(names = "--embedded", description = "Also measure a program that embeds the library, without JVM options.")
@@ -51,7 +52,7 @@ public final class FailoverBench extends Measurement {
             paramLabel = "COMMAND",
             description =
                     "Also measure a program of yours that embeds the library, such as 'java -jar app.jar {id} {peers}"
-                            + " {data}': it prints its events as EventJson formats them, and sets its own level.")
+                            + " {data}': it must print its events in the format of EventJson, and chooses its own safety level.")
     private String ownProgram;
 
     @Option(
@@ -63,16 +64,15 @@ public final class FailoverBench extends Measurement {
 
     @Option(
             names = "--database",
-            description =
-                    "Measure instances whose leader a PostgreSQL confirms, in place of nodes with disks, and count"
-                            + " their statements. Its programs must be on the PATH; they do not run as root. Only the"
-                            + " modes kill and stop; no --floor, no --embedded.")
+            description = "Measure instances that use PostgreSQL as their lease store, instead of voters, and count"
+                    + " their statements. PostgreSQL must be on the PATH, and does not run as root. Supports only the"
+                    + " modes kill and stop, without --floor and --embedded.")
     private boolean withDatabase;
 
     @Option(
             names = "--kubernetes",
             description =
-                    "The same on the Leases of the API server that KUBECONFIG names, with and without connected peers."
+                    "Like --database, but with Leases on the Kubernetes API server of KUBECONFIG, with and without connected peers."
                             + " Needs kubectl, and the right to read /metrics.")
     private boolean withKubernetes;
 
@@ -81,10 +81,10 @@ public final class FailoverBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        check();
+        validateOptions();
         NodePrograms programs = NodePrograms.of(options);
         if (withDatabase || withKubernetes) {
-            StoreFailover failover = new StoreFailover(programs, modes, libraries, trials, this::trials);
+            StoreFailover failover = new StoreFailover(programs, modes, libraries, trials, this::createTrials);
             return withDatabase
                     ? failover.measureWithDatabase(report, newDirectory())
                     : KubernetesFailover.measure(failover, report, newDirectory());
@@ -94,20 +94,20 @@ public final class FailoverBench extends Measurement {
             report.begin(title, OtherLibraries.preparation(libraries), explanation());
             report.columns("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
                     + " | all: median | p99 | max | changed again within 0.5 s | failed");
-            List<List<FailoverTrials>> groups = groups(programs, others);
+            List<List<FailoverTrials>> groups = createGroups(programs, others);
             for (List<FailoverTrials> group : groups) {
-                run(report, group);
+                runGroup(report, group);
             }
-            compare(report, groups, ownProgram != null);
+            reportComparison(report, groups, ownProgram != null);
             reportPausedLeaders(report, groups);
             groups.stream().flatMap(List::stream).forEach(each -> each.slow.report(report, each.kind, each.all));
             return groups.stream()
                     .filter(group -> !libraries.contains(group.get(0).kind.program()))
-                    .allMatch(group -> group.stream().allMatch(each -> each.held(trials)));
+                    .allMatch(group -> group.stream().allMatch(each -> each.passed(trials)));
         }
     }
 
-    /** Explains the first table. Omits hand-offs and bare programs if other libraries are measured without them. */
+    /** Returns the text above the first table. Omits hand-offs and bare programs if other libraries are measured without them. */
     private String explanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
         boolean bare = libraries.isEmpty() || floor || modes.contains("floor");
@@ -120,52 +120,55 @@ public final class FailoverBench extends Measurement {
                         : "");
     }
 
-    private void check() {
+    private void validateOptions() {
         options.check();
         if (withDatabase && withKubernetes) {
             throw new IllegalArgumentException("give --database or --kubernetes, not both");
         }
-        between("--trials", trials, 1, 10_000);
+        requireBetween("--trials", trials, 1, 10_000);
         if (ownProgram != null && !(ownProgram.contains("{id}") && ownProgram.contains("{peers}"))) {
-            throw new IllegalArgumentException("--program needs {id} and {peers}, which become those of each node");
+            throw new IllegalArgumentException(
+                    "the command of --program must contain {id} and {peers}, which are replaced for each node");
         }
         for (String mode : modes) {
             if (!MODES.contains(mode)) {
-                throw new IllegalArgumentException("--mode is " + mode + ": give " + String.join(", ", MODES));
+                throw new IllegalArgumentException(
+                        "unknown --mode '" + mode + "': use one of " + String.join(", ", MODES));
             }
         }
         if ((floor || modes.contains("floor")) && options.sizes.contains(2)) {
-            throw new IllegalArgumentException("a floor needs at least 3 nodes: of 2, nobody is left to agree with");
+            throw new IllegalArgumentException(
+                    "--floor and --mode floor need at least 3 nodes, because 1 survivor of 2 is not a majority");
         }
     }
 
     /** Returns all trials to run. Those that are compared with each other are in one group. */
-    private List<List<FailoverTrials>> groups(NodePrograms programs, OtherLibraries others) throws IOException {
+    private List<List<FailoverTrials>> createGroups(NodePrograms programs, OtherLibraries others) throws IOException {
         List<String> failures = new ArrayList<>(modes);
         failures.remove("floor");
         if (!ProcessCluster.canPause() && failures.removeAll(List.of("pause", "stop"))) {
-            warn("Windows has no signals; pause and stop are left out");
+            warn("skipping the modes pause and stop, because Windows has no signals");
         }
         List<List<FailoverTrials>> groups = new ArrayList<>();
         for (int nodes : options.sizes) {
             if (modes.contains("floor")) {
-                groups.add(List.of(trials("bully" + BARE, "-", nodes, "hand-off", programs.bare(false))));
+                groups.add(List.of(createTrials("bully" + BARE, "-", nodes, "hand-off", programs.bare(false))));
             }
             for (String failure : failures) {
                 for (String algorithm : options.algorithms) {
                     for (String level : options.levels) {
-                        groups.add(group(programs, algorithm, level, nodes, failure));
+                        groups.add(createGroup(programs, algorithm, level, nodes, failure));
                     }
                 }
                 for (String library : failure.equals("hand-off") ? List.<String>of() : libraries) {
-                    groups.add(List.of(trials(library, "-", nodes, failure, others.node(library))));
+                    groups.add(List.of(createTrials(library, "-", nodes, failure, others.node(library))));
                 }
             }
         }
         return groups;
     }
 
-    private List<FailoverTrials> group(
+    private List<FailoverTrials> createGroup(
             NodePrograms programs, String algorithm, String level, int nodes, String failure) {
         List<FailoverTrials> group = new ArrayList<>();
         NodeCluster.Command node =
@@ -174,33 +177,34 @@ public final class FailoverBench extends Measurement {
                     case "hand-off" -> programs.node(algorithm, level, "--commands");
                     default -> programs.node(algorithm, level);
                 };
-        group.add(trials(algorithm, level, nodes, failure, node));
+        group.add(createTrials(algorithm, level, nodes, failure, node));
         if (embedded && (failure.equals("kill") || failure.equals("stop"))) {
-            group.add(trials(algorithm + EMBEDDED, level, nodes, failure, programs.embedded(algorithm, level)));
+            group.add(createTrials(algorithm + EMBEDDED, level, nodes, failure, programs.embedded(algorithm, level)));
         }
         if (ownProgram != null && (failure.equals("kill") || failure.equals("stop"))) {
-            group.add(trials(OWN, "-", nodes, failure, NodePrograms.own(ownProgram)));
+            group.add(createTrials(OWN, "-", nodes, failure, NodePrograms.userProgram(ownProgram)));
         }
         if (floor && !failure.equals("pause")) {
-            group.add(trials(algorithm + BARE, "-", nodes, failure, programs.bare(false)));
+            group.add(createTrials(algorithm + BARE, "-", nodes, failure, programs.bare(false)));
         }
         return group;
     }
 
-    private FailoverTrials trials(String name, String level, int nodes, String failure, NodeCluster.Command command) {
-        return trials(new FailoverTrials.Kind(name, level, nodes, failure), command);
+    private FailoverTrials createTrials(
+            String name, String level, int nodes, String failure, NodeCluster.Command command) {
+        return createTrials(new FailoverTrials.Kind(name, level, nodes, failure), command);
     }
 
-    private FailoverTrials trials(FailoverTrials.Kind kind, NodeCluster.Command command) {
+    private FailoverTrials createTrials(FailoverTrials.Kind kind, NodeCluster.Command command) {
         return new FailoverTrials(kind, seed, () -> new NodeCluster(kind.nodes(), newDirectory(), command), this::warn);
     }
 
-    /** Alternates the trials of a group, so that a slow minute affects all of them. */
-    private void run(Report report, List<FailoverTrials> group) throws IOException, InterruptedException {
+    /** Alternates the trials of a group, so that a temporary slowdown of the machine affects all of them alike. */
+    private void runGroup(Report report, List<FailoverTrials> group) throws IOException, InterruptedException {
         try {
             for (int i = 0; i < trials; i++) {
                 for (FailoverTrials each : group) {
-                    each.next();
+                    each.runNextTrial();
                 }
             }
         } finally {
@@ -216,7 +220,7 @@ public final class FailoverBench extends Measurement {
                 each.failed));
     }
 
-    private static void compare(Report report, List<List<FailoverTrials>> groups, boolean withOwn) {
+    private static void reportComparison(Report report, List<List<FailoverTrials>> groups, boolean withOwn) {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
@@ -226,15 +230,15 @@ public final class FailoverBench extends Measurement {
                         + (withOwn ? " | own program | x" : ""));
         for (List<FailoverTrials> group : groups) {
             double bare = medianOf(group, BARE);
-            String cells = cell(bare) + " | " + besideBare(medianOf(group.subList(0, 1), ""), bare);
-            String own = withOwn ? " | " + besideBare(medianOf(group, OWN), bare) : "";
+            String cells = cell(bare) + " | " + timeAndRatioCells(medianOf(group.subList(0, 1), ""), bare);
+            String own = withOwn ? " | " + timeAndRatioCells(medianOf(group, OWN), bare) : "";
             report.row(
                     "%s | %s | %s%s",
-                    group.get(0).kind.cells(), cells, besideBare(medianOf(group, EMBEDDED), bare), own);
+                    group.get(0).kind.cells(), cells, timeAndRatioCells(medianOf(group, EMBEDDED), bare), own);
         }
     }
 
-    /** Returns NaN if no program with this end of its name was measured. */
+    /** Returns the median time of the program whose name ends with {@code suffix}; NaN if none was measured. */
     private static double medianOf(List<FailoverTrials> group, String suffix) {
         return group.stream()
                 .filter(each -> each.kind.program().endsWith(suffix) && each.all.size() > 0)
@@ -243,7 +247,7 @@ public final class FailoverBench extends Measurement {
                 .orElse(Double.NaN);
     }
 
-    private static String besideBare(double millis, double bare) {
+    private static String timeAndRatioCells(double millis, double bare) {
         return cell(millis) + " | " + cell(millis / bare);
     }
 

@@ -11,15 +11,15 @@ import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Fail-overs of one kind, and how long they took. */
+/** Runs repeated failovers of one kind on a cluster, and collects their durations. */
 final class FailoverTrials implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
-    private static final int MOST_FAILED = 4;
-    private static final Duration UNTIL_REST = Duration.ofSeconds(4);
-    private static final Duration REST = Duration.ofSeconds(20);
+    private static final int MAX_FAILED_TRIALS = 4;
+    private static final Duration SETTLING_TIME = Duration.ofSeconds(4);
+    private static final Duration IDLE_WINDOW = Duration.ofSeconds(20);
 
     /**
-     * The kind of a fail-over.
+     * The kind of a failover.
      *
      * @param program the program that the nodes run
      * @param level the safety level; {@code -} for programs that have none
@@ -30,15 +30,15 @@ final class FailoverTrials implements AutoCloseable {
             return !level.equals("-");
         }
 
-        /** Returns the first cells of a row. */
+        /** Returns the table cells that identify this kind. */
         String cells() {
             return program + " | " + level + " | " + nodes + " | " + failure;
         }
     }
 
     /** Starts a cluster. */
-    interface Start {
-        NodeCluster cluster() throws IOException;
+    interface ClusterFactory {
+        NodeCluster create() throws IOException;
     }
 
     final Kind kind;
@@ -48,7 +48,7 @@ final class FailoverTrials implements AutoCloseable {
 
     final Timings all = new Timings();
 
-    /** The slowest fail-overs, with what the nodes reported. */
+    /** The slowest failovers, with what the nodes reported. */
     final SlowTrials slow = new SlowTrials();
 
     /** Times until a resumed leader reported that it no longer leads. */
@@ -60,34 +60,34 @@ final class FailoverTrials implements AutoCloseable {
     /** The number of trials in which no new leader was elected within the time limit. */
     int failed;
 
-    /** How many resumed leaders answered whether they lead, and how many wrongly said yes. */
+    /** How many resumed leaders reported a result of {@code isLeader()}, and how many of those were wrongly true. */
     int answers;
 
     int wrongAnswers;
 
-    private final Start start;
+    private final ClusterFactory clusterFactory;
     private final Consumer<String> warn;
     private final Random waits;
     private NodeCluster cluster;
 
-    FailoverTrials(Kind kind, long seed, Start start, Consumer<String> warn) {
+    FailoverTrials(Kind kind, long seed, ClusterFactory clusterFactory, Consumer<String> warn) {
         this.kind = kind;
-        this.start = start;
+        this.clusterFactory = clusterFactory;
         this.warn = warn;
         this.waits = new Random(seed);
     }
 
     /**
-     * Runs trials until one succeeds, after a failed one with a new cluster. Does nothing after four failures, or two
-     * without any success.
+     * Runs trials until one succeeds, and replaces the cluster after each failed one. Gives up after four failed trials in
+     * total, or after two if none has succeeded yet.
      */
-    void next() throws IOException, InterruptedException {
+    void runNextTrial() throws IOException, InterruptedException {
         int before = all.size();
-        while (all.size() == before && failed < (before == 0 ? 2 : MOST_FAILED)) {
+        while (all.size() == before && failed < (before == 0 ? 2 : MAX_FAILED_TRIALS)) {
             if (cluster == null) {
-                cluster = start.cluster();
+                cluster = clusterFactory.create();
             }
-            if (!trial()) {
+            if (!runTrial()) {
                 failed++;
                 warn.accept("a trial of " + kind.program() + (kind.hasLevel() ? " at level " + kind.level() : "")
                         + " failed; "
@@ -98,17 +98,17 @@ final class FailoverTrials implements AutoCloseable {
     }
 
     /** Returns how much a counter grows in a minute in which nothing fails. Call it before the first trial. */
-    double growthPerMinute(LongSupplier counter) throws IOException, InterruptedException {
-        cluster = start.cluster();
+    double measureIdleRatePerMinute(LongSupplier counter) throws IOException, InterruptedException {
+        cluster = clusterFactory.create();
         cluster.awaitLeaders(1, cluster.processes().ids(), 0, TIMEOUT);
-        Pause.millis(UNTIL_REST.toMillis());
+        Pause.millis(SETTLING_TIME.toMillis());
         long before = counter.getAsLong();
-        Pause.millis(REST.toMillis());
-        return (counter.getAsLong() - before) * 60.0 / REST.toSeconds();
+        Pause.millis(IDLE_WINDOW.toMillis());
+        return (counter.getAsLong() - before) * 60.0 / IDLE_WINDOW.toSeconds();
     }
 
     /** Whether {@code trials} trials succeeded, none failed, and no leased leader wrongly said that it still leads. */
-    boolean held(int trials) {
+    boolean passed(int trials) {
         return failed == 0
                 && all.size() == trials
                 && (wrongAnswers == 0 || !kind.level().equals("leased"));
@@ -122,8 +122,8 @@ final class FailoverTrials implements AutoCloseable {
         }
     }
 
-    /** Runs one fail-over. Returns whether the cluster can be used for another one. */
-    private boolean trial() throws IOException, InterruptedException {
+    /** Runs one failover. Returns whether the cluster can be used for another one. */
+    private boolean runTrial() throws IOException, InterruptedException {
         ProcessCluster nodes = cluster.processes();
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
@@ -135,7 +135,7 @@ final class FailoverTrials implements AutoCloseable {
         int old = cluster.leader(0, 1);
         if (all.size() == 0 && nodes.process(old).descendants().findAny().isPresent()) {
             throw new IllegalArgumentException("the command of " + kind.program()
-                    + " runs the node in a process of its own, which a signal would miss; in a script, begin that line with"
+                    + " runs the node in a child process, which signals would not reach. If it is a script, start the node with"
                     + " exec");
         }
         slow.begin();
@@ -146,17 +146,17 @@ final class FailoverTrials implements AutoCloseable {
             case "pause" -> nodes.pause(old);
             default -> nodes.tell(old, "hand-off");
         }
-        List<Integer> rest = kind.failure().equals("hand-off") ? nodes.ids() : cluster.without(old);
-        if (!cluster.awaitLeaders(1, rest, old, TIMEOUT)) {
+        List<Integer> remaining = kind.failure().equals("hand-off") ? nodes.ids() : cluster.nodesExcept(old);
+        if (!cluster.awaitLeaders(1, remaining, old, TIMEOUT)) {
             return false;
         }
-        int next = cluster.leader(0, rest.get(0));
-        majority.addNanos(cluster.nanosToAgree(0, rest, rest.size() / 2 + 1, before));
-        long untilAll = cluster.nanosToAgree(0, rest, rest.size(), before);
+        int next = cluster.leader(0, remaining.get(0));
+        majority.addNanos(cluster.nanosToAgree(0, remaining, remaining.size() / 2 + 1, before));
+        long untilAll = cluster.nanosToAgree(0, remaining, remaining.size(), before);
         all.addNanos(untilAll);
         slow.end(untilAll / 1e6, cluster.eventsSince(before));
         Pause.millis(500);
-        changedAgain += rest.stream().allMatch(node -> cluster.leader(0, node) == next) ? 0 : 1;
+        changedAgain += remaining.stream().allMatch(node -> cluster.leader(0, node) == next) ? 0 : 1;
         if (kind.failure().equals("hand-off")) {
             return true;
         }
@@ -178,23 +178,23 @@ final class FailoverTrials implements AutoCloseable {
             return false;
         }
         noticed.addNanos(nanosUntilNoticed(old, before));
-        // another thread prints the answer
-        cluster.await(() -> answer(old, before).isPresent(), Duration.ofSeconds(2));
-        answer(old, before).ifPresent(answer -> {
+        // the node prints the result of isLeader() on another thread, so it may come later
+        cluster.await(() -> firstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
+        firstProbeResult(old, before).ifPresent(answer -> {
             answers++;
             wrongAnswers += answer.leader() == old ? 1 : 0;
         });
         return true;
     }
 
-    /** Returns how long after this time the old leader reported another one, or none; negative if it has not. */
+    /** Returns how long after {@code since} the old leader reported that it no longer leads; negative if it has not yet. */
     private long nanosUntilNoticed(int old, long since) {
-        return cluster.first(0, old, since, report -> report.leader() != old)
+        return cluster.findFirstReport(0, old, since, report -> report.leader() != old)
                 .map(report -> report.nanos() - since)
                 .orElse(-1L);
     }
 
-    private Optional<NodeCluster.Report> answer(int old, long since) {
-        return cluster.first(NodeCluster.FIRST_ANSWER, old, since, any -> true);
+    private Optional<NodeCluster.Report> firstProbeResult(int old, long since) {
+        return cluster.findFirstReport(NodeCluster.FIRST_PROBE, old, since, any -> true);
     }
 }

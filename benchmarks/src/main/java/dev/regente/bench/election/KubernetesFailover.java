@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** What {@link StoreFailover} needs to measure on the Kubernetes API server of {@code KUBECONFIG}. */
+/** Runs {@link StoreFailover} with Leases on the Kubernetes API server of {@code KUBECONFIG}. */
 final class KubernetesFailover {
     private KubernetesFailover() {}
 
@@ -21,7 +21,8 @@ final class KubernetesFailover {
     static boolean measure(StoreFailover failover, Report report, Path directory)
             throws IOException, InterruptedException {
         if (System.getenv().getOrDefault("KUBECONFIG", "").isEmpty()) {
-            throw new IllegalArgumentException("--kubernetes needs KUBECONFIG, with an API server for tests");
+            throw new IllegalArgumentException(
+                    "--kubernetes needs the environment variable KUBECONFIG: set it to the kubeconfig of a test cluster");
         }
         String leases = KubernetesLeases.fromEnvironment().toString();
         Path key = Files.createDirectories(directory).resolve("cluster.key");

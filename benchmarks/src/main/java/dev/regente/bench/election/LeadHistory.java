@@ -6,12 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The leads that processes have reported, and the rules that they must keep. Thread-safe. */
+/** Collects the leadership intervals that processes report, and finds duplicate tokens and split brains. Thread-safe. */
 final class LeadHistory {
     /**
-     * A time in which a process certainly led.
+     * An interval during which a process was certainly the leader.
      *
-     * @param process names one start of one process
+     * @param process identifies the node and its start, such as {@code 2.1} for the first start of node 2
      */
     record Lead(String process, long token, long fromNanos, long untilNanos) {}
 
@@ -19,14 +19,14 @@ final class LeadHistory {
     private final Map<Long, String> holders = new HashMap<>();
     private final List<String> violations = new ArrayList<>();
 
-    synchronized void elected(String process, long token) {
+    synchronized void recordElection(String process, long token) {
         String earlier = holders.putIfAbsent(token, process);
         if (earlier != null && !earlier.equals(process)) {
             violations.add("token " + token + " was given to " + earlier + " and to " + process);
         }
     }
 
-    synchronized void led(Lead lead) {
+    synchronized void recordInterval(Lead lead) {
         leads.add(lead);
     }
 
@@ -35,15 +35,15 @@ final class LeadHistory {
         return leads.isEmpty() ? "" : leads.get(leads.size() - 1).process();
     }
 
-    /** Returns the number of tokens. */
-    synchronized int tokens() {
+    /** Returns the number of distinct tokens that were issued. */
+    synchronized int tokenCount() {
         return holders.size();
     }
 
     /**
-     * Returns what was wrong.
+     * Returns a description of each violation.
      *
-     * @param oneAtATime whether two processes must never lead at an instant
+     * @param oneAtATime whether overlapping intervals of two processes are a violation
      */
     synchronized List<String> violations(boolean oneAtATime) {
         List<String> all = new ArrayList<>(violations);
@@ -53,7 +53,7 @@ final class LeadHistory {
             Lead last = null;
             for (Lead lead : sorted) {
                 if (last != null && !last.process().equals(lead.process()) && lead.fromNanos() < last.untilNanos()) {
-                    all.add(last + " and " + lead + " led at one time");
+                    all.add("two processes were the leader at the same time: " + last + " and " + lead);
                 }
                 last = last == null || lead.untilNanos() > last.untilNanos() ? lead : last;
             }

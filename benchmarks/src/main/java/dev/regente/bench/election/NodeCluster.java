@@ -25,10 +25,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Election nodes on this machine, each in its own process, and their reports. Closing it deletes their data. */
+/** Runs election nodes as processes on this machine, and collects the leaders that they report. Closing it deletes their data. */
 final class NodeCluster implements AutoCloseable {
-    /** In place of an election number: marks reports of the first result of {@code isLeader()} after a pause. */
-    static final int FIRST_ANSWER = -1;
+    /** A pseudo election number, under which the first result of {@code isLeader()} after a pause is stored. */
+    static final int FIRST_PROBE = -1;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_EVENTS = 1_000;
@@ -51,9 +51,9 @@ final class NodeCluster implements AutoCloseable {
     private final Deque<JsonNode> latestEvents = new ArrayDeque<>();
     private long lastStart;
 
-    /** The last node that reported its own lead, if the others learn of none; 0 if none did. */
-    private int ownLeader;
-    /** The nodes that have taken part without learning of leaders. */
+    /** For programs that report only their own leadership: the last node that did so, or 0. */
+    private int selfReportedLeader;
+    /** For programs that report only their own leadership: the nodes that have joined the election. */
     private final Set<Integer> joined = new TreeSet<>();
 
     /** Starts all nodes, with their data below this directory. */
@@ -76,7 +76,7 @@ final class NodeCluster implements AutoCloseable {
         return lastStart;
     }
 
-    List<Integer> without(int node) {
+    List<Integer> nodesExcept(int node) {
         return processes.ids().stream().filter(id -> id != node).toList();
     }
 
@@ -95,17 +95,17 @@ final class NodeCluster implements AutoCloseable {
         int leader = event.path("leader").asInt();
         List<Integer> reporters = List.of(node);
         if (event.path("event").asText().equals("probe")) {
-            election = FIRST_ANSWER;
+            election = FIRST_PROBE;
             leader = event.path("isLeader").asBoolean() ? node : 0;
         } else if (event.path("event").asText().equals("leads")) {
-            // the others learn of no leader, so its report counts as theirs
-            ownLeader = node;
+            // followers of such a program report nothing, so the leader's report counts for all of them
+            selfReportedLeader = node;
             leader = node;
             joined.add(node);
             reporters = joined.stream().filter(processes::runs).toList();
         } else if (event.path("event").asText().equals("joined")) {
             joined.add(node);
-            leader = ownLeader;
+            leader = selfReportedLeader;
         } else if (!event.path("event").asText().equals("leader")) {
             return;
         }
@@ -128,13 +128,13 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the first matching report of a node since this time. */
-    synchronized Optional<Report> first(int election, int node, long since, Predicate<Report> fits) {
+    synchronized Optional<Report> findFirstReport(int election, int node, long since, Predicate<Report> matches) {
         return reports.getOrDefault(election, List.of()).stream()
-                .filter(report -> report.node() == node && report.nanos() >= since && fits.test(report))
+                .filter(report -> report.node() == node && report.nanos() >= since && matches.test(report))
                 .findFirst();
     }
 
-    /** Returns what the nodes have reported since this time, with the milliseconds from then. */
+    /** Returns the events since {@code since} as one line, each with its offset in milliseconds. */
     synchronized String eventsSince(long since) {
         return latestEvents.stream()
                 .filter(event -> event.path("nanos").asLong() >= since)
@@ -155,14 +155,14 @@ final class NodeCluster implements AutoCloseable {
      * Waits until these nodes agree, in each election, on a leader among them.
      *
      * @param except a node that does not count as a leader; 0 for none
-     * @return false if they did not within this time, or one of them ended
+     * @return false if they did not within this time, or one of them exited
      */
     boolean awaitLeaders(int elections, List<Integer> nodes, int except, Duration atMost) throws InterruptedException {
-        await(() -> agree(elections, nodes, except) || !nodes.stream().allMatch(processes::runs), atMost);
-        return agree(elections, nodes, except);
+        await(() -> allAgree(elections, nodes, except) || !nodes.stream().allMatch(processes::runs), atMost);
+        return allAgree(elections, nodes, except);
     }
 
-    private boolean agree(int elections, List<Integer> nodes, int except) {
+    private boolean allAgree(int elections, List<Integer> nodes, int except) {
         for (int election = 0; election < elections; election++) {
             int number = election;
             int leader = leader(election, nodes.get(0));
@@ -188,7 +188,7 @@ final class NodeCluster implements AutoCloseable {
         return true;
     }
 
-    /** Returns how long after {@code since} this many nodes agreed on the leader that the first of them has now. */
+    /** Returns how long after {@code since} {@code need} of the nodes agreed on the first node's current leader. */
     synchronized long nanosToAgree(int election, List<Integer> nodes, int need, long since) {
         List<Report> theirs = reports.get(election).stream()
                 .filter(report -> nodes.contains(report.node()))
@@ -221,16 +221,17 @@ final class NodeCluster implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns the last line of output that is neither an event nor in the middle of a stack trace: the reason of a failure. */
+    /** Returns the likely reason of a failure: the last output line that is neither an event nor a stack frame. */
     String lastOutput() {
         return processes.ids().stream()
                 .flatMap(id -> processes
                         .lastLines(id)
                         .lines()
                         .filter(line -> line.matches("[^{\\s.].*"))
-                        .map(line -> "node " + id + " says: " + line))
+                        .map(line -> "node " + id + " last printed: " + line))
                 .reduce((first, last) -> last)
-                .orElseGet(() -> hasReports() ? "the nodes say nothing else" : "the nodes print no events");
+                .orElseGet(() ->
+                        hasReports() ? "the nodes printed no error message" : "the nodes printed no election events");
     }
 
     private synchronized boolean hasReports() {

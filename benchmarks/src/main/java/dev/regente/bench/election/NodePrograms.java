@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * The ways to start a node: by the launcher, or in a JVM with the Java, options and class path that it would use.
+ * Builds the command lines of the nodes to be measured. They use the launcher script, or directly the JVM, options and
+ * class path that the launcher would use.
  *
  * @param jvm the command line that the launcher would use, up to the class path
  */
@@ -23,14 +24,15 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
     static NodePrograms of(ClusterOptions options) throws IOException {
         String launcher = System.getProperty("regente.launcher");
         if (launcher == null) {
-            throw new IllegalArgumentException("start it by the launcher: regente bench ...");
+            throw new IllegalArgumentException(
+                    "benchmarks must be started with the launcher script: run regente bench ...");
         }
         ProcessBuilder query = new ProcessBuilder(launcher, "node").redirectError(ProcessBuilder.Redirect.INHERIT);
         query.environment().put("REGENTE_PRINT", "1");
         List<String> words = new ArrayList<>(
                 query.start().inputReader(StandardCharsets.UTF_8).lines().toList());
         if (!words.contains(MAIN)) {
-            throw new IOException(launcher + " does not say how it starts a node");
+            throw new IOException(launcher + " did not print the command line of a node when run with REGENTE_PRINT=1");
         }
         // add our jar after those of a node, so that the JVM can still use the class data archive
         int classPath = words.indexOf("-cp") + 1;
@@ -38,13 +40,13 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         return new NodePrograms(options, Path.of(launcher), words.subList(0, words.indexOf(MAIN)));
     }
 
-    /** Starts {@code regente node} by the launcher. */
-    NodeCluster.Command launched(String algorithm, String level) {
+    /** Returns the command that runs {@code regente node} through the launcher. */
+    NodeCluster.Command viaLauncher(String algorithm, String level) {
         return (id, peers, data) -> Arguments.of(
                 launcher, "node", nodeOptions(algorithm, level), "--id", id, "--peers", peers, "--data", data);
     }
 
-    /** Starts {@code regente node} without the launcher. */
+    /** Returns the command that runs {@code regente node} without the launcher. */
     NodeCluster.Command node(String algorithm, String level, String... more) {
         List<String> start = Arguments.of(jvm, MAIN, "node", nodeOptions(algorithm, level), List.of(more));
         return (id, peers, data) -> Arguments.of(start, "--id", id, "--peers", peers, "--data", data);
@@ -61,13 +63,13 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         return Arguments.of("--events", "json", "--algorithm", algorithm, "--safety", level, times);
     }
 
-    /** Starts {@link EmbeddedNode} as a team would, without options for the JVM. */
+    /** Returns the command that runs {@link EmbeddedNode} like a typical application, without JVM options. */
     NodeCluster.Command embedded(String algorithm, String level) {
         List<String> plain = List.of(jvm.get(0), "-cp", jvm.get(jvm.indexOf("-cp") + 1));
         return embedded(plain, algorithm, level, EmbeddedNode.ONE_ELECTION);
     }
 
-    /** Starts {@link EmbeddedNode} with this number of named elections. */
+    /** Returns the command that runs {@link EmbeddedNode} with this number of named elections. */
     NodeCluster.Command manyElections(String algorithm, String level, int elections) {
         return embedded(Arguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
     }
@@ -83,23 +85,23 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         return (id, peers, data) -> Arguments.of(java, EmbeddedNode.class.getName(), id, peers, data, settings);
     }
 
-    /** Starts {@link EmbeddedNode} with a lease store that confirms the leader. */
+    /** Returns the command that runs {@link EmbeddedNode} with a lease store that confirms the leader. */
     NodeCluster.Command withStore(String url, String cluster, String algorithm, String level) {
-        // a node of the launcher has no driver of a database
+        // the launcher's class path for nodes has no JDBC driver
         List<String> java = List.of(jvm.get(0), "-Xmx256m", "-cp", System.getProperty("java.class.path"));
         NodeCluster.Command program = embedded(java, algorithm, level, EmbeddedNode.ONE_ELECTION);
         Path name = Path.of(cluster + "-" + algorithm + "-" + level);
         return (id, peers, data) -> program.of(id, url, name);
     }
 
-    /** Starts {@link BareNode}, with heartbeats like ours or without any. */
+    /** Returns the command that runs {@link BareNode}, with the configured heartbeats or without any. */
     NodeCluster.Command bare(boolean heartbeats) {
         long millis = heartbeats ? options.timing.heartbeat().toMillis() : 0;
         return (id, peers, data) -> Arguments.of(jvm, BareNode.class.getName(), id, peers, data, millis);
     }
 
-    /** Starts a program of the user, whose command has places for the node's number, the addresses and its directory. */
-    static NodeCluster.Command own(String command) {
+    /** Returns the user's command, in which <code>{id}</code>, <code>{peers}</code> and <code>{data}</code> are replaced for each node. */
+    static NodeCluster.Command userProgram(String command) {
         List<String> words = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+")
                 .matcher(command)
                 .results()
@@ -111,8 +113,8 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
                 .toList();
     }
 
-    /** Starts any other class with a main method. */
-    NodeCluster.Command program(Class<?> main) {
+    /** Returns the command that runs any other class with a main method. */
+    NodeCluster.Command mainClass(Class<?> main) {
         return (id, peers, data) -> Arguments.of(jvm, main.getName());
     }
 }

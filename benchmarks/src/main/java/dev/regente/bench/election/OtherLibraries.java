@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * Starts nodes of other libraries that elect a leader. Their programs, in {@code benchmarks/other-libraries}, report
- * the leader as our nodes do. Some elect by a database. Closing this ends the ZooKeeper servers that Curator needs.
+ * the leader as our nodes do. Some use a lease store. Closing this stops the ZooKeeper servers that Curator needs.
  */
 final class OtherLibraries implements AutoCloseable {
     private static final String PACKAGE = "dev.regente.comparison.";
@@ -32,7 +32,7 @@ final class OtherLibraries implements AutoCloseable {
     /**
      * Rejects unknown names, and libraries that are not built yet.
      *
-     * @param url the lease store of libraries that elect by one; null for the others
+     * @param url the URL of the lease store; null to measure the libraries that need none
      */
     OtherLibraries(NodePrograms nodes, List<String> names, String url) {
         programs = url == null
@@ -45,8 +45,8 @@ final class OtherLibraries implements AutoCloseable {
                 : List.of(url, nodes.options().timing.lease().toMillis());
         for (String name : names) {
             if (!programs.containsKey(name)) {
-                throw new IllegalArgumentException("--beside is " + name + ": give "
-                        + String.join(", ", programs.keySet()) + ", or several by comma"
+                throw new IllegalArgumentException("unknown library '" + name + "' in --beside: use one or more of "
+                        + String.join(", ", programs.keySet())
                         + (url == null
                                 ? "; with --database, " + String.join(", ", PROGRAMS_WITH_DATABASE.keySet())
                                 : ""));
@@ -54,8 +54,8 @@ final class OtherLibraries implements AutoCloseable {
         }
         Path target = nodes.launcher().resolveSibling("benchmarks/other-libraries/target");
         if (!names.isEmpty() && !Files.isDirectory(target.resolve("lib"))) {
-            throw new IllegalArgumentException("--beside: the other libraries are not here yet; fetch them by"
-                    + " mvn -q -f benchmarks/other-libraries package (90 MB)");
+            throw new IllegalArgumentException("--beside needs the other libraries, which are not built yet. Run:"
+                    + " mvn -q -f benchmarks/other-libraries package (downloads 90 MB)");
         }
         String jars = target.resolve("classes") + File.pathSeparator + target.resolve("lib") + File.separator + "*";
         java = Arguments.of(nodes.jvm().get(0), "-Xmx256m", "-cp", jars);
@@ -64,7 +64,7 @@ final class OtherLibraries implements AutoCloseable {
                 nodes.options().timing.timeout().toMillis());
     }
 
-    /** Returns what a page says to do before its command; nothing if it measures no other library. */
+    /** Returns the build instruction for the top of a report; empty if no other library is measured. */
     static String preparation(List<String> names) {
         return names.isEmpty()
                 ? ""
@@ -74,7 +74,7 @@ final class OtherLibraries implements AutoCloseable {
     /** Returns the command of a node of this library. Starts the servers that it needs. */
     NodeCluster.Command node(String name) throws IOException {
         if (name.equals(CURATOR) && zooKeeper == null) {
-            // it ends when its standard input ends, and so with this program
+            // ZooKeeper exits when its standard input closes, so it does not outlive this program
             zooKeeper = new ProcessBuilder(Arguments.of(java, PACKAGE + "ZooKeeperServers", times.get(0)))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();

@@ -10,19 +10,19 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tells what happened in the fail-overs that took much longer than the others of their kind. A thread that wakes up all the time
- * measures how late it does: a busy or virtual machine that stands still is the usual cause.
+ * Records the events of failovers that took much longer than others of their kind. The usual cause is a stall of a busy or
+ * virtual machine, so a background thread sleeps for 2 ms at a time and measures how late it wakes up.
  */
 final class SlowTrials {
-    private static final int KEPT = 20;
-    private static final double FACTOR = 5;
-    private static final long LOOK_NANOS = 2_000_000L;
+    private static final int MAX_TRIALS_KEPT = 20;
+    private static final double OUTLIER_FACTOR = 5;
+    private static final long SLEEP_NANOS = 2_000_000L;
 
     private static volatile long longestStall;
 
     private final List<Trial> slowest = new ArrayList<>();
 
-    private record Trial(double millis, String story) {}
+    private record Trial(double millis, String details) {}
 
     static {
         Waits.inBackground("stalls", SlowTrials::measureStalls);
@@ -31,29 +31,30 @@ final class SlowTrials {
     private static void measureStalls() {
         while (true) {
             long before = System.nanoTime();
-            LockSupport.parkNanos(LOOK_NANOS);
-            longestStall = Math.max(longestStall, System.nanoTime() - before - LOOK_NANOS);
+            LockSupport.parkNanos(SLEEP_NANOS);
+            longestStall = Math.max(longestStall, System.nanoTime() - before - SLEEP_NANOS);
         }
     }
 
-    /** A fail-over begins. */
+    /** Resets the longest stall at the start of a failover. */
     void begin() {
         longestStall = 0;
     }
 
-    /** A fail-over has ended. */
+    /** Records a finished failover, and keeps only the slowest ones. */
     void end(double millis, String events) {
         slowest.add(new Trial(
                 millis,
                 String.format(Locale.ROOT, "longest stall of the machine %.1f ms%s", longestStall / 1e6, events)));
         slowest.sort(Comparator.comparingDouble(Trial::millis).reversed());
-        slowest.subList(Math.min(KEPT, slowest.size()), slowest.size()).clear();
+        slowest.subList(Math.min(MAX_TRIALS_KEPT, slowest.size()), slowest.size())
+                .clear();
     }
 
-    /** Reports those that took more than five times the median. */
+    /** Reports the failovers that took more than five times the median. */
     void report(Report report, FailoverTrials.Kind kind, Timings all) {
         for (Trial trial : slowest) {
-            if (trial.millis() > FACTOR * all.quantile(0.5)) {
+            if (trial.millis() > OUTLIER_FACTOR * all.quantile(0.5)) {
                 report.line(String.format(
                         Locale.ROOT,
                         "%n%.0f ms, %s of %d nodes, %s: %s",
@@ -61,7 +62,7 @@ final class SlowTrials {
                         kind.program(),
                         kind.nodes(),
                         kind.failure(),
-                        trial.story()));
+                        trial.details()));
             }
         }
     }

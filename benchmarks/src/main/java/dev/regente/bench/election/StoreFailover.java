@@ -11,11 +11,11 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Fail-overs of instances that elect a leader by a lease store, and the requests that they send meanwhile. An instance reports only that
- * it leads itself: other libraries tell it no more.
+ * Measures the failovers of instances that use a lease store, and their requests to that store. An instance reports only its
+ * own leadership, because the other libraries do not tell a follower who leads.
  *
  * @param libraries the other libraries to measure
- * @param count trials of each kind
+ * @param count the number of trials of each kind
  * @param trials creates the trials of one kind
  */
 record StoreFailover(
@@ -27,18 +27,18 @@ record StoreFailover(
     private static final List<String> MODES = List.of("kill", "stop");
 
     /**
-     * A way to run our instances.
+     * A configuration of Regente's instances.
      *
-     * @param label follows the algorithm in the table
-     * @param store as {@link EmbeddedNode} takes it
-     * @param cluster begins the name of the cluster
+     * @param label the text that is appended to the algorithm in the table
+     * @param store the URL of the lease store, in the form that {@link EmbeddedNode} accepts
+     * @param cluster the prefix of the cluster name
      */
     record Variant(String label, String store, String cluster) {}
 
     StoreFailover {
         if (modes.stream().noneMatch(MODES::contains)) {
             throw new IllegalArgumentException(
-                    "--mode is " + String.join(",", modes) + ": with --database or --kubernetes, give kill or stop");
+                    "--database and --kubernetes support only --mode kill and stop, not " + String.join(",", modes));
         }
         modes = modes.stream().filter(MODES::contains).toList();
     }
@@ -82,13 +82,13 @@ record StoreFailover(
         report.columns("program | level | instances | failure | trials | median | p99 | max"
                 + " | changed again within 0.5 s | failed | " + counted);
         boolean held = true;
-        for (FailoverTrials each : kinds(variants, others)) {
+        for (FailoverTrials each : createTrials(variants, others)) {
             held &= run(report, each, counter) || libraries.contains(each.kind.program());
         }
         return held;
     }
 
-    private List<FailoverTrials> kinds(List<Variant> variants, OtherLibraries others) throws IOException {
+    private List<FailoverTrials> createTrials(List<Variant> variants, OtherLibraries others) throws IOException {
         ClusterOptions options = programs.options();
         List<FailoverTrials> all = new ArrayList<>();
         for (int size : options.sizes) {
@@ -113,14 +113,14 @@ record StoreFailover(
     private boolean run(Report report, FailoverTrials each, LongSupplier statements)
             throws IOException, InterruptedException {
         try (each) {
-            double perMinute = each.growthPerMinute(statements);
+            double perMinute = each.measureIdleRatePerMinute(statements);
             for (int i = 0; i < count; i++) {
-                each.next();
+                each.runNextTrial();
             }
             report.row(
                     "%s | %d | %s | %d | %d | %.0f",
                     each.kind.cells(), each.all.size(), each.all.cells(), each.changedAgain, each.failed, perMinute);
-            return each.held(count);
+            return each.passed(count);
         }
     }
 }

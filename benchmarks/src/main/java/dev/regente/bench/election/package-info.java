@@ -1,2 +1,2 @@
-/** Measures elections: fail-over, cold start, and the cost at rest, compared with bare programs and other libraries. */
+/** Measures elections: failover, cold start and idle cost, compared with baseline programs and other libraries. */
 package dev.regente.bench.election;

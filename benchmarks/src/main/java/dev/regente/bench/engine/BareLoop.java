@@ -4,7 +4,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * The minimal event loop for the same heartbeats: a binary heap of records, and a rolling hash of time, node, kind and
+ * A minimal event loop, the baseline for {@link EngineBench}. It simulates the same heartbeats with a binary
+ * heap of records, and a rolling hash of time, node, kind and
  * content. It has no kernels, faults, checks or choices.
  */
 final class BareLoop {
@@ -22,33 +23,33 @@ final class BareLoop {
     BareLoop(int nodes) {
         counts = new long[nodes];
         for (int node = 1; node < nodes; node++) {
-            add(INTERVAL * node / nodes, node, false, 0);
+            schedule(INTERVAL * node / nodes, node, false, 0);
         }
     }
 
-    private void add(long time, int node, boolean message, long content) {
+    private void schedule(long time, int node, boolean message, long content) {
         queue.add(new Item(time, sequence++, node, message, content));
     }
 
-    /** Handles this number of events and returns the hash of all so far. */
+    /** Handles this number of events and returns the hash of all events so far. */
     long run(long events) {
         for (long i = 0; i < events; i++) {
             Item item = queue.remove();
-            mix(item.time());
-            mix(item.node());
-            mix(item.message() ? 1 : 0);
-            mix(item.content());
+            addToHash(item.time());
+            addToHash(item.node());
+            addToHash(item.message() ? 1 : 0);
+            addToHash(item.content());
             if (item.message()) {
                 counts[0]++;
             } else {
-                add(item.time() + LATENCY, 0, true, ++counts[item.node()]);
-                add(item.time() + INTERVAL, item.node(), false, 0);
+                schedule(item.time() + LATENCY, 0, true, ++counts[item.node()]);
+                schedule(item.time() + INTERVAL, item.node(), false, 0);
             }
         }
         return hash;
     }
 
-    private void mix(long value) {
+    private void addToHash(long value) {
         hash = (hash ^ value) * 0xD6E8FEB86659FD93L;
         hash ^= hash >>> 32;
     }

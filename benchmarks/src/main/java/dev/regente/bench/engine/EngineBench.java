@@ -30,31 +30,32 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "bench",
         header = "Measures the speed and memory of the simulator.",
-        description = "Measures the engine on one core: events a second beside a bare binary heap, and memory.",
+        description =
+                "Measures the simulator's events per second on one core, compared with a minimal event loop, and its memory.",
         mixinStandardHelpOptions = true)
 public final class EngineBench implements Callable<Integer> {
-    private static final int CLUSTER = 100;
-    private static final int STAR = 10_000;
-    private static final int RING = 1_000_000;
-    private static final long HEARTBEAT = 100_000_000;
-    private static final int CHUNK = 50_000;
+    private static final int CLUSTER_NODES = 100;
+    private static final int STAR_NODES = 10_000;
+    private static final int RING_NODES = 1_000_000;
+    private static final long HEARTBEAT_NANOS = 100_000_000;
+    private static final int EVENTS_PER_CHUNK = 50_000;
 
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--seconds", defaultValue = "2", description = "How long each measurement takes (2).")
+    @Option(names = "--seconds", defaultValue = "2", description = "Seconds for each measurement (2).")
     private double seconds;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the numbers here too.")
+    @Option(names = "--json", paramLabel = "FILE", description = "Also write the results to this JSON file.")
     private Path json;
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Write a page of Markdown here too.")
+    @Option(names = "--out", paramLabel = "FILE", description = "Also write the results to this Markdown file.")
     private Path page;
 
     /**
      * One line of the table.
      *
-     * @param perSecond events per second by the clock
+     * @param perSecond events per second of elapsed time
      * @param perCpuSecond events per second of processor time of the whole process
      * @param ratio {@code perCpuSecond} relative to the bare heap with as many nodes; 0 if there is none
      * @param bytes heap in use at the end, after a garbage collection
@@ -75,7 +76,7 @@ public final class EngineBench implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (!(seconds > 0 && seconds <= 600)) {
-            throw new IllegalArgumentException("--seconds is more than 0 and at most 600, not " + seconds);
+            throw new IllegalArgumentException("--seconds must be more than 0 and at most 600, not " + seconds);
         }
         report = Report.of(spec, null);
         report.begin("The engine: events a second and memory", """
@@ -88,26 +89,26 @@ public final class EngineBench implements Callable<Integer> {
                   a cut; all choices recorded.
                 - **One long run**: its speed and heap should stay constant.""");
         report.columns("what | events | million per second | by CPU | relative to the bare heap | heap in use");
-        heartbeats();
-        Rate bare = best(bare(STAR), bare(STAR));
-        add("bare heap, star of 10,000 nodes", bare, bare);
-        Simulation star = simulation(STAR, false);
-        add("heartbeats, star of 10,000 nodes", best(rate(star), rate(star)), bare);
-        ring();
-        Simulation run = simulation(CLUSTER, false);
+        measureHeartbeats();
+        Rate bare = faster(measureBareLoop(STAR_NODES), measureBareLoop(STAR_NODES));
+        addRow("bare heap, star of 10,000 nodes", bare, bare);
+        Simulation star = createSimulation(STAR_NODES, false);
+        addRow("heartbeats, star of 10,000 nodes", faster(measureSimulation(star), measureSimulation(star)), bare);
+        measureRing();
+        Simulation run = createSimulation(CLUSTER_NODES, false);
         for (int i = 0; i < 5; i++) {
-            Rate rate = rate(run);
-            add("one long run of 100 nodes, up to event " + run.events(), rate, null);
+            Rate rate = measureSimulation(run);
+            addRow("one long run of 100 nodes, up to event " + run.events(), rate, null);
         }
         if (json != null) {
             ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
             Files.writeString(json, mapper.writeValueAsString(rows) + "\n");
         }
         report.end(page);
-        return hash == 0 ? ExitCode.SOFTWARE : ExitCode.OK; // so that the compiler cannot remove the loops
+        return hash == 0 ? ExitCode.SOFTWARE : ExitCode.OK; // using the hash keeps the JIT from removing the loops
     }
 
-    private void add(String name, Rate rate, Rate bare) {
+    private void addRow(String name, Rate rate, Rate bare) {
         System.gc();
         Runtime runtime = Runtime.getRuntime();
         long heap = runtime.totalMemory() - runtime.freeMemory();
@@ -124,49 +125,53 @@ public final class EngineBench implements Callable<Integer> {
                 heap >> 20);
     }
 
-    /** Alternates the measurements, so that all get warm and a busy machine slows all. The best round counts. */
-    private void heartbeats() {
-        Rate bare = bare(CLUSTER);
-        Rate calm = rate(simulation(CLUSTER, false));
-        Rate faulty = rate(simulation(CLUSTER, true));
+    /** Alternates the measurements, so that JVM warm-up and machine load affect all alike. Reports the best round. */
+    private void measureHeartbeats() {
+        Rate bare = measureBareLoop(CLUSTER_NODES);
+        Rate calm = measureSimulation(createSimulation(CLUSTER_NODES, false));
+        Rate faulty = measureSimulation(createSimulation(CLUSTER_NODES, true));
         for (int i = 0; i < 3; i++) {
-            bare = best(bare, bare(CLUSTER));
-            calm = best(calm, rate(simulation(CLUSTER, false)));
-            faulty = best(faulty, rate(simulation(CLUSTER, true)));
+            bare = faster(bare, measureBareLoop(CLUSTER_NODES));
+            calm = faster(calm, measureSimulation(createSimulation(CLUSTER_NODES, false)));
+            faulty = faster(faulty, measureSimulation(createSimulation(CLUSTER_NODES, true)));
         }
-        add("bare heap, 100 nodes", bare, bare);
-        add("heartbeats, 100 nodes", calm, bare);
-        add("heartbeats, 100 nodes, faults, choices recorded", faulty, bare);
+        addRow("bare heap, 100 nodes", bare, bare);
+        addRow("heartbeats, 100 nodes", calm, bare);
+        addRow("heartbeats, 100 nodes, faults, choices recorded", faulty, bare);
     }
 
-    private void ring() {
-        Simulation ring = new Simulation(Conditions.calm(RING), new RingProgram(RING), Choices.seeded(1));
-        add("largest id round a ring of 1,000,000 nodes, choices recorded", timed(() -> runChunk(ring), 3600), null);
-        if (ring.events() != 3L * RING - 1) {
-            throw new IllegalStateException("a ring of " + RING + " had " + ring.events() + " events");
+    private void measureRing() {
+        Simulation ring = new Simulation(Conditions.calm(RING_NODES), new RingProgram(RING_NODES), Choices.seeded(1));
+        addRow(
+                "largest id round a ring of 1,000,000 nodes, choices recorded",
+                measureRate(() -> runChunk(ring), 3600),
+                null);
+        if (ring.events() != 3L * RING_NODES - 1) {
+            throw new IllegalStateException("expected " + (3L * RING_NODES - 1) + " events in a ring of " + RING_NODES
+                    + " nodes, but counted " + ring.events());
         }
     }
 
-    private static Rate best(Rate one, Rate other) {
+    private static Rate faster(Rate one, Rate other) {
         return one.perCpuSecond() >= other.perCpuSecond() ? one : other;
     }
 
-    private Rate bare(int nodes) {
+    private Rate measureBareLoop(int nodes) {
         BareLoop loop = new BareLoop(nodes);
-        return timed(
+        return measureRate(
                 () -> {
-                    hash += loop.run(CHUNK);
-                    return CHUNK;
+                    hash += loop.run(EVENTS_PER_CHUNK);
+                    return EVENTS_PER_CHUNK;
                 },
                 seconds);
     }
 
-    private Rate rate(Simulation simulation) {
-        return timed(() -> runChunk(simulation), seconds);
+    private Rate measureSimulation(Simulation simulation) {
+        return measureRate(() -> runChunk(simulation), seconds);
     }
 
     /** Repeats {@code piece}, which returns its number of events, until the time is over or it returns 0. */
-    private static Rate timed(LongSupplier piece, double seconds) {
+    private static Rate measureRate(LongSupplier piece, double seconds) {
         long events = 0;
         long cpu = processorNanos();
         long start = System.nanoTime();
@@ -184,16 +189,16 @@ public final class EngineBench implements Callable<Integer> {
 
     private static long runChunk(Simulation simulation) {
         long before = simulation.events();
-        while (simulation.events() - before < CHUNK && simulation.step(Long.MAX_VALUE)) {
+        while (simulation.events() - before < EVENTS_PER_CHUNK && simulation.step(Long.MAX_VALUE)) {
             // each step is one event
         }
         return simulation.events() - before;
     }
 
     /** Creates a simulation of heartbeats, without faults or with all kinds of them. */
-    private static Simulation simulation(int nodes, boolean faulty) {
+    private static Simulation createSimulation(int nodes, boolean faulty) {
         Conditions world = Conditions.calm(nodes);
-        Program program = HeartbeatSystem.program(world.nodes().get(0), HEARTBEAT);
+        Program program = HeartbeatSystem.program(world.nodes().get(0), HEARTBEAT_NANOS);
         if (!faulty) {
             return new Simulation(world, program, Choices.unrecorded(1)).eventLimit(Long.MAX_VALUE);
         }
@@ -201,7 +206,7 @@ public final class EngineBench implements Callable<Integer> {
                         new Latency.Uniform(500_000, 5_000_000), 10_000, 1_000, 100, 1_000_000_000L, true))
                 .with(new Conditions.Clocks(200_000, 1_000_000_000L));
         Simulation simulation = new Simulation(world, program, Choices.seeded(1)).eventLimit(Long.MAX_VALUE);
-        simulation.at(HEARTBEAT, EngineBench::injectFaults);
+        simulation.at(HEARTBEAT_NANOS, EngineBench::injectFaults);
         return simulation;
     }
 
@@ -218,6 +223,6 @@ public final class EngineBench implements Callable<Integer> {
             s.restart(crashed);
             s.heal(cut, NodeId.of(1));
         });
-        simulation.at(simulation.now() + HEARTBEAT, EngineBench::injectFaults);
+        simulation.at(simulation.now() + HEARTBEAT_NANOS, EngineBench::injectFaults);
     }
 }

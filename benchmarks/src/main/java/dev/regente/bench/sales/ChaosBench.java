@@ -64,12 +64,12 @@ public final class ChaosBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        sizes.forEach(size -> between("--nodes", size, 3, 9));
+        sizes.forEach(size -> requireBetween("--nodes", size, 3, 9));
         if (replaces && (!sizes.equals(List.of(3)) || postgres)) {
             throw new IllegalArgumentException("--replace requires --nodes 3, and cannot be combined with --postgres");
         }
-        between("--minutes", minutes, 0.01, 10_000);
-        between("--clients", clients, 1, 64);
+        requireBetween("--minutes", minutes, 0.01, 10_000);
+        requireBetween("--clients", clients, 1, 64);
         if (historyFile != null) {
             if (sizes.size() > 1) {
                 throw new IllegalArgumentException(

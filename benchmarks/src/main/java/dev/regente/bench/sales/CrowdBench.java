@@ -44,7 +44,7 @@ public final class CrowdBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        between("--seconds", seconds, 1, 3600);
+        requireBetween("--seconds", seconds, 1, 3600);
         Path directory = newDirectory();
         List<String> options = List.of("-Xmx" + heap, "-XX:TieredStopAtLevel=4");
         try (SalesCluster cluster = new SalesCluster(directory, 3).jvm(id -> options)) {

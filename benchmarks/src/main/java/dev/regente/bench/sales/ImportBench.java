@@ -53,8 +53,8 @@ public final class ImportBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        between("--lines", lines, 1, 1_000_000);
-        between("--rounds", rounds, 1, 20);
+        requireBetween("--lines", lines, 1, 1_000_000);
+        requireBetween("--rounds", rounds, 1, 20);
         report.begin(
                 "Importing a file",
                 String.format(Locale.ROOT, "A CSV file of %,d sales with eight columns.", lines)

@@ -26,7 +26,7 @@ public final class MeasuredProcess {
 
     private static void writeCost(Path file) {
         Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-        long peak = ProcessCost.field(Path.of("/proc/self/status"), "VmHWM:");
+        long peak = ProcessCost.readProcField(Path.of("/proc/self/status"), "VmHWM:");
         try {
             Files.writeString(file, cpu.toMillis() + " " + peak);
         } catch (IOException e) {

@@ -85,10 +85,10 @@ public final class SalesBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        clients.forEach(count -> between("--clients", count, 1, 1000));
-        between("--batch", batch, 1, 1000);
-        between("--importers", importers, 1, 1000);
-        between("--rounds", rounds, 1, 1000);
+        clients.forEach(count -> requireBetween("--clients", count, 1, 1000));
+        requireBetween("--batch", batch, 1, 1000);
+        requireBetween("--importers", importers, 1, 1000);
+        requireBetween("--rounds", rounds, 1, 1000);
         Optional<Path> program = noEtcd ? Optional.empty() : Etcd.program();
         report.begin(
                 "Sales per second",

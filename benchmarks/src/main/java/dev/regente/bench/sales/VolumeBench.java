@@ -52,7 +52,7 @@ public final class VolumeBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException {
-        between("--sales", (double) sales, BATCH, 1_000_000_000);
+        requireBetween("--sales", (double) sales, BATCH, 1_000_000_000);
         report.begin("Large volumes", "One node's state in a process of its own, with the heap that this program has.");
         report.columns("measurement | ");
         Path directory = newDirectory();

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 public final class Arguments {
     private Arguments() {}
 
-    /** Returns all parts as text, with the elements of lists in their place. */
+    /** Converts the parts to strings. A part that is a list is replaced by its elements. */
     public static List<String> of(Object... parts) {
         return Stream.of(parts)
                 .flatMap(part -> part instanceof List<?> words ? words.stream() : Stream.of(part))

@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** A command that measures something. Exit codes: 0 measured, 1 something failed, 2 the command line is wrong. */
+/** The base class of benchmark commands. They exit with 0 on success, 1 after a failure, and 2 for invalid options. */
 @Command(mixinStandardHelpOptions = true)
 public abstract class Measurement implements Callable<Integer> {
     @Spec
@@ -25,7 +25,7 @@ public abstract class Measurement implements Callable<Integer> {
             names = "--dir",
             paramLabel = "DIR",
             description =
-                    "Where the data lies meanwhile, on the disk to be measured (default: the temporary directory).")
+                    "The directory for temporary data; choose one on the disk to be measured (default: the temporary directory).")
     private Path dir;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Also write the results to this Markdown file.")
@@ -69,18 +69,18 @@ public abstract class Measurement implements Callable<Integer> {
     }
 
     /** Throws if the value of an option is less than {@code least} or greater than {@code most}. */
-    public static void between(String option, double value, double least, double most) {
+    public static void requireBetween(String option, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
-            throw new IllegalArgumentException(
-                    option + " is " + plain(value) + ": give " + plain(least) + " to " + plain(most));
+            throw new IllegalArgumentException(option + " must be between " + formatNumber(least) + " and "
+                    + formatNumber(most) + ", not " + formatNumber(value));
         }
     }
 
-    private static String plain(double value) {
+    private static String formatNumber(double value) {
         return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
     }
 
-    /** Returns the result with the median figure; of an even number of results, the upper of the two in the middle. */
+    /** Returns the result whose {@code figure} is the median. For an even number of results, returns the upper median. */
     protected static <T> T median(List<T> results, ToDoubleFunction<T> figure) {
         return results.stream()
                 .sorted(Comparator.comparingDouble(figure))

@@ -3,7 +3,7 @@ package dev.regente.bench.tool;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Waits between two requests to a server. */
+/** Blocks the calling thread for a given time, such as between two requests or faults. */
 public final class Pause {
     private static final CountDownLatch NEVER = new CountDownLatch(1);
 

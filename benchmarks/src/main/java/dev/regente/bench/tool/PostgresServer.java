@@ -16,15 +16,15 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/** A PostgreSQL server on the loopback interface, run by the programs on the PATH, with faults on demand. */
+/** Runs the installed PostgreSQL on the loopback interface, and injects faults into it. */
 public final class PostgresServer implements AutoCloseable {
-    private static final int TRIES = 100;
+    private static final int CONNECT_ATTEMPTS = 100;
     private static final String END_SESSIONS =
             "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = 'sales'";
 
     /**
-     * A line of the server's log with a statement, unless it only begins or ends a transaction, changes a setting, or is empty: with that a
-     * pool checks a connection.
+     * Matches a statement in the server's log. Excludes statements that begin or end a transaction or concern a setting,
+     * and the empty statement with which a pool checks a connection.
      */
     private static final Pattern STATEMENT =
             Pattern.compile("LOG:  (execute [^:]+|statement): (?!BEGIN|COMMIT|ROLLBACK|SET |SHOW )\\w");
@@ -59,7 +59,7 @@ public final class PostgresServer implements AutoCloseable {
             statement.execute("CREATE ROLE sales LOGIN");
             statement.execute("CREATE DATABASE sales OWNER sales");
             administrator = connect("sales");
-            run("CREATE FUNCTION disk_full() RETURNS trigger LANGUAGE plpgsql AS"
+            execute("CREATE FUNCTION disk_full() RETURNS trigger LANGUAGE plpgsql AS"
                     + " $$BEGIN RAISE EXCEPTION 'no space left on device' USING ERRCODE = '53100'; END$$");
         } catch (SQLException e) {
             server.close();
@@ -73,7 +73,7 @@ public final class PostgresServer implements AutoCloseable {
                 return DriverManager.getConnection(
                         "jdbc:postgresql://127.0.0.1:" + port + "/" + database + "?user=postgres");
             } catch (SQLException e) {
-                if (i == TRIES || !server.runs(1)) {
+                if (i == CONNECT_ATTEMPTS || !server.runs(1)) {
                     throw new SQLException(e.getMessage() + "; " + server.lastLines(1), e);
                 }
                 Pause.millis(100);
@@ -81,12 +81,12 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Returns the nodes' value of the option {@code --store}. */
+    /** Returns the JDBC URL for the nodes, as their option {@code --store} takes it. */
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/sales?user=sales";
     }
 
-    private void run(String... statements) throws SQLException {
+    private void execute(String... statements) throws SQLException {
         try (Statement statement = administrator.createStatement()) {
             for (String each : statements) {
                 statement.execute(each);
@@ -102,7 +102,7 @@ public final class PostgresServer implements AutoCloseable {
                 statements.increment();
             }
         });
-        run("ALTER ROLE sales SET log_statement = 'all'");
+        execute("ALTER ROLE sales SET log_statement = 'all'");
         return statements::sum;
     }
 
@@ -113,7 +113,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Ends the sessions of all nodes, and rejects new ones with the error 53300. */
     public void refuseConnections() throws SQLException {
-        run("ALTER ROLE sales CONNECTION LIMIT 0", END_SESSIONS);
+        execute("ALTER ROLE sales CONNECTION LIMIT 0", END_SESSIONS);
         repairs.add("ALTER ROLE sales CONNECTION LIMIT -1");
     }
 
@@ -127,9 +127,9 @@ public final class PostgresServer implements AutoCloseable {
                 tables.add(names.getString(1));
             }
         }
-        // one table at a time: one transaction for all could deadlock with one of a node
+        // one table at a time: a single transaction for all tables could deadlock with a node's transaction
         for (String table : tables) {
-            run("CREATE TRIGGER disk_full BEFORE INSERT OR UPDATE OR DELETE ON " + table
+            execute("CREATE TRIGGER disk_full BEFORE INSERT OR UPDATE OR DELETE ON " + table
                     + " FOR EACH STATEMENT EXECUTE FUNCTION disk_full()");
             repairs.add("DROP TRIGGER disk_full ON " + table);
         }
@@ -137,7 +137,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Makes the database read-only: every write fails with the error 25006. */
     public void forbidWrites() throws SQLException {
-        run("ALTER ROLE sales SET default_transaction_read_only = on", END_SESSIONS);
+        execute("ALTER ROLE sales SET default_transaction_read_only = on", END_SESSIONS);
         repairs.add("ALTER ROLE sales RESET default_transaction_read_only");
         repairs.add(END_SESSIONS);
     }
@@ -150,8 +150,8 @@ public final class PostgresServer implements AutoCloseable {
         administrator = connect("sales");
     }
 
-    /** Returns the only number that this query finds. */
-    public long read(String query) throws SQLException {
+    /** Runs a query whose result is a single number, and returns that number. */
+    public long queryNumber(String query) throws SQLException {
         try (Statement statement = administrator.createStatement();
                 ResultSet row = statement.executeQuery(query)) {
             row.next();
@@ -161,7 +161,7 @@ public final class PostgresServer implements AutoCloseable {
 
     /** Ends all faults. */
     public void repair() throws SQLException {
-        run(repairs.toArray(String[]::new));
+        execute(repairs.toArray(String[]::new));
         repairs.clear();
     }
 

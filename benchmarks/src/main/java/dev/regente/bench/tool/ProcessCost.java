@@ -25,24 +25,30 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
     public static ProcessCost of(ProcessHandle process) {
         Duration cpu = process.info()
                 .totalCpuDuration()
-                .orElseThrow(
-                        () -> new IllegalStateException("process " + process.pid() + " has ended or hides its cost"));
+                .orElseThrow(() -> new IllegalStateException("cannot read the CPU time of process " + process.pid()
+                        + ": it has exited, or the system does not report it"));
         long now = System.nanoTime();
         Path status = Path.of("/proc", Long.toString(process.pid()), "status");
         Path io = status.resolveSibling("io");
-        return new ProcessCost(now, cpu, field(status, "VmRSS:"), field(status, "Threads:"), field(io, "wchar:"));
+        return new ProcessCost(
+                now,
+                cpu,
+                readProcField(status, "VmRSS:"),
+                readProcField(status, "Threads:"),
+                readProcField(io, "wchar:"));
     }
 
     /** Returns what these processes used between two measurements of each, in the same order. */
     public static Mean mean(List<ProcessCost> before, List<ProcessCost> after) {
         return new Mean(
-                rate(before, after, cost -> cost.cpu.toNanos() / 1e6),
-                rate(before, after, cost -> cost.writtenBytes),
+                meanPerSecond(before, after, cost -> cost.cpu.toNanos() / 1e6),
+                meanPerSecond(before, after, cost -> cost.writtenBytes),
                 after.stream().mapToLong(ProcessCost::residentKib).average().orElse(0) / 1024,
                 after.stream().mapToLong(ProcessCost::threads).average().orElse(0));
     }
 
-    private static double rate(List<ProcessCost> before, List<ProcessCost> after, ToDoubleFunction<ProcessCost> of) {
+    private static double meanPerSecond(
+            List<ProcessCost> before, List<ProcessCost> after, ToDoubleFunction<ProcessCost> of) {
         return IntStream.range(0, after.size())
                 .mapToDouble(i -> (of.applyAsDouble(after.get(i)) - of.applyAsDouble(before.get(i)))
                         / ((after.get(i).atNanos - before.get(i).atNanos) / 1e9))
@@ -51,7 +57,7 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
     }
 
     /** Returns the number after a name in a file of {@code /proc}; 0 if there is none. */
-    public static long field(Path file, String name) {
+    public static long readProcField(Path file, String name) {
         try {
             return Files.readAllLines(file).stream()
                     .filter(line -> line.startsWith(name))

@@ -21,8 +21,8 @@ public final class Report {
     /**
      * Creates an empty page.
      *
-     * @param command the command that makes this page again
-     * @param data where measured programs write; null if they write nothing
+     * @param command the command that reproduces this page
+     * @param data the directory in which the measured programs write; null if they write nothing
      */
     Report(PrintWriter out, String command, Path data) {
         this.out = out;
@@ -50,7 +50,7 @@ public final class Report {
         begin(title, "", explanation);
     }
 
-    /** Begins the page with a paragraph above the command, which says what to do first; none if it is empty. */
+    /** Begins the page, with {@code preparation} as a paragraph above the command unless it is empty. */
     public void begin(String title, String preparation, String explanation) throws IOException {
         line("# " + title + "\n");
         if (!preparation.isEmpty()) {

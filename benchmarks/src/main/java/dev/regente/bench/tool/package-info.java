@@ -1,2 +1,2 @@
-/** Tools of all measurements: the page of results, timings, and the cost of processes. */
+/** Code that all benchmarks share: the Markdown report, timings, and the resource usage of processes. */
 package dev.regente.bench.tool;

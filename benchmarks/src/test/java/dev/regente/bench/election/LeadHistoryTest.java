@@ -8,25 +8,25 @@ class LeadHistoryTest {
     private final LeadHistory history = new LeadHistory();
 
     private void led(String process, long token, long from, long until) {
-        history.led(new LeadHistory.Lead(process, token, from, until));
+        history.recordInterval(new LeadHistory.Lead(process, token, from, until));
     }
 
     @Test
     void leadsOneAfterTheOtherAreRight() {
-        history.elected("1.1", 1);
+        history.recordElection("1.1", 1);
         led("1.1", 1, 10, 20);
         led("1.1", 1, 20, 30);
-        history.elected("2.1", 2);
+        history.recordElection("2.1", 2);
         led("2.1", 2, 30, 40);
         assertThat(history.violations(true)).isEmpty();
         assertThat(history.lastLeader()).isEqualTo("2.1");
-        assertThat(history.tokens()).isEqualTo(2);
+        assertThat(history.tokenCount()).isEqualTo(2);
     }
 
     @Test
     void tokenOfTwoProcessesIsFound() {
-        history.elected("1.1", 7);
-        history.elected("1.2", 7);
+        history.recordElection("1.1", 7);
+        history.recordElection("1.2", 7);
         assertThat(history.violations(false)).containsExactly("token 7 was given to 1.1 and to 1.2");
     }
 

@@ -37,7 +37,7 @@ class SlowTrialsTest {
 
     @Test
     void commandOfTheUserGetsNumberAddressesAndDirectory() {
-        assertThat(NodePrograms.own(" java -jar app.jar  --id={id} --peers={peers} {data} ")
+        assertThat(NodePrograms.userProgram(" java -jar app.jar  --id={id} --peers={peers} {data} ")
                         .of(2, "1=a:1,2=b:2", java.nio.file.Path.of("d", "n2")))
                 .containsExactly(
                         "java",

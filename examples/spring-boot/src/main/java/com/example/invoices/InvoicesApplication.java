@@ -4,7 +4,7 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
 
-/** Several instances, one of which writes invoices. Start each with its number: {@code --regente.node=2}. */
+/** An application whose leader writes invoices. Start each instance with its number: {@code --regente.node=2}. */
 @SpringBootApplication
 @EnableScheduling
 public class InvoicesApplication {

@@ -30,13 +30,14 @@ import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.logging.LogType;
 
 /**
- * The installed Chromium, in headless mode. All tests in a JVM share one, because its start takes longer than most of
- * them: each test begins with {@link #newVisitor}. Tests that use it have the tag {@code browser}.
+ * Drives the installed Chromium in headless mode. All tests in a JVM share one browser, because starting it takes longer
+ * than most tests. Each test begins with {@link #newVisitor}. Tests that use it have the tag {@code browser}.
  */
 public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /** Swallows a click that misses an element; {@code endClick} tells whether one has hit. An option needs no aim. */
+    /** A script that suppresses clicks which miss the target element. {@code endClick} returns whether a click has hit
+     * the target; a click on an {@code option} always counts as a hit. */
     private static final String WATCH_CLICK = """
             const element = arguments[0], watch = new AbortController();
             let hit = element.matches('option');
@@ -85,7 +86,7 @@ public final class Browser {
             driver.close();
         }
         driver.switchTo().window(fresh);
-        // only now: an open page could store something again
+        // clear the storage only after closing the tabs, because an open page could write to it again
         for (String origin : visited) {
             driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
         }
@@ -119,7 +120,7 @@ public final class Browser {
         emulate(width, height, true);
     }
 
-    /** Sets what a phone's open keyboard and the browser's bars leave of its screen. */
+    /** Emulates the part of a phone's screen that stays visible while the keyboard is open. */
     public void phoneWithKeyboard() {
         emulate(390, 380, true);
     }
@@ -138,7 +139,7 @@ public final class Browser {
         awaitLayout((phone ? "document.documentElement.clientWidth" : "innerWidth") + " === " + width);
     }
 
-    /** The browser resizes a page asynchronously. An empty tab has nothing to lay out. */
+    /** Waits for the new layout, because the browser resizes a page asynchronously. Skips an empty tab. */
     private void awaitLayout(String resized) {
         if (!Boolean.TRUE.equals(ask("location.href === 'about:blank'"))) {
             await(resized);
@@ -169,7 +170,7 @@ public final class Browser {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", printed ? "print" : ""));
     }
 
-    /** Asks the pages in this tab for as little motion as possible, or no longer. */
+    /** Turns the media feature {@code prefers-reduced-motion} on or off for this tab. */
     public void reduceMotion(boolean reduced) {
         Map<String, String> feature = Map.of("name", "prefers-reduced-motion", "value", reduced ? "reduce" : "");
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
@@ -196,7 +197,7 @@ public final class Browser {
         driver.get(url);
     }
 
-    /** Goes back to the page before, as the browser's button does. The driver may repeat a script that leaves a page. */
+    /** Presses the browser's back button. Use this instead of a script, which the driver may repeat if it leaves the page. */
     public void back() {
         driver.navigate().back();
     }
@@ -223,7 +224,7 @@ public final class Browser {
         return driver.findElements(By.cssSelector(css));
     }
 
-    /** Returns the number of matches; much quicker than to fetch them. */
+    /** Returns the number of matches; much faster than fetching them. */
     public long count(String css) {
         return (Long) script("return document.querySelectorAll(arguments[0]).length", css);
     }
@@ -293,9 +294,9 @@ public final class Browser {
             try {
                 element.click();
             } catch (ElementClickInterceptedException | StaleElementReferenceException e) {
-                // it has missed
+                // the click missed the element, and is repeated
             }
-            // a click that has opened another page has hit
+            // if endClick is gone, the click has opened another page, so it was a hit
             return (Boolean) script("return window.endClick?.() ?? true");
         });
     }
@@ -318,7 +319,7 @@ public final class Browser {
             }
             press(Keys.TAB);
         }
-        throw new AssertionError("Tab does not reach " + id);
+        throw new AssertionError("40 presses of Tab did not move the focus to the element with the id " + id);
     }
 
     /** Returns the id of the element that has the focus. */
@@ -371,7 +372,7 @@ public final class Browser {
      */
     public List<String> accessibilityViolations() {
         if (!Boolean.TRUE.equals(script("return !!window.axe"))) {
-            script(axe());
+            script(readAxeScript());
         }
         @SuppressWarnings("unchecked")
         List<String> found = (List<String>)
@@ -381,7 +382,7 @@ public final class Browser {
         return found;
     }
 
-    private static String axe() {
+    private static String readAxeScript() {
         try (InputStream file = Browser.class.getResourceAsStream("/axe.min.js")) {
             return new String(file.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

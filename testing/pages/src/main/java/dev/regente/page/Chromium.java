@@ -14,7 +14,7 @@ import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Starts the installed Chromium in headless mode. */
 final class Chromium {
-    /** Logs warnings that its DevTools client has another version than the browser; nothing here uses that client. */
+    /** Silenced, because Selenium warns that its DevTools client, which is not used here, does not match the browser. */
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
     private Chromium() {}

@@ -45,7 +45,7 @@ public final class Await {
         await("the condition holds", condition);
     }
 
-    /** Waits until the condition holds; {@code what} says it in words. */
+    /** Waits until the condition holds; {@code what} describes it in the failure message. */
     public static void await(String what, Condition condition) {
         await(condition, () -> what);
     }
@@ -59,7 +59,7 @@ public final class Await {
                 if (waited > LIMIT.toNanos()) {
                     throw failure("still waiting after " + LIMIT.toMinutes() + " minutes", description, null);
                 }
-                // a long wait asks less often, because a condition may start a process or a query
+                // poll less often as the wait grows, because a condition may start a process or a query
                 Thread.sleep(Math.min(250, 2 + TimeUnit.NANOSECONDS.toMillis(waited) / 20));
             }
         } catch (InterruptedException e) {

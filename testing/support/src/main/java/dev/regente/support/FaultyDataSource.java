@@ -58,7 +58,7 @@ public final class FaultyDataSource {
         return source;
     }
 
-    /** Chooses the calls with these numbers, counted from 0 from now on, on all threads. */
+    /** Injects a fault into the calls with these numbers. The next call, on any thread, has the number 0. */
     public synchronized void fail(Fault how, Set<Integer> numbers) {
         fault = how;
         chosen = numbers;
@@ -66,13 +66,13 @@ public final class FaultyDataSource {
         nextNumber = 0;
     }
 
-    /** Chooses one call of the current thread, counted from 0 from now on. */
+    /** Injects a fault into one call of the current thread, whose next call has the number 0. */
     public synchronized void failOnThisThread(Fault how, int number) {
         fail(how, Set.of(number));
         thread = Thread.currentThread();
     }
 
-    /** Chooses no more calls, forgets those that have failed, and ends a pause. */
+    /** Stops injecting faults, clears the list of failed calls, and ends a pause. */
     public synchronized void reset() {
         chosen = Set.of();
         failed.clear();
@@ -94,7 +94,7 @@ public final class FaultyDataSource {
         isDown = down;
     }
 
-    /** Runs an action once, just before the next query, to stand for another process. */
+    /** Runs an action once, just before the next query, to simulate a concurrent process. */
     public void beforeNextQuery(Callable<?> action) {
         beforeNextQuery.set(action);
     }
@@ -116,7 +116,7 @@ public final class FaultyDataSource {
 
     private Object connect(JdbcCall call) throws Throwable {
         if (isDown || awaitTurn(call) != null) {
-            throw new SQLException("no connection, for the test", "08001");
+            throw new SQLException("injected fault: the connection was refused", "08001");
         }
         Object connection = call.proceed();
         borrowed.incrementAndGet();
@@ -125,7 +125,7 @@ public final class FaultyDataSource {
 
     private Object send(JdbcCall call) throws Throwable {
         if (broken.contains(call.connection())) {
-            throw new SQLException("the connection is closed, for the test", "08003");
+            throw new SQLException("injected fault: the connection is closed", "08003");
         }
         Callable<?> action = call.is("executeQuery") ? beforeNextQuery.getAndSet(null) : null;
         if (action != null) {
@@ -140,22 +140,22 @@ public final class FaultyDataSource {
         }
         if (how == Fault.LOST_ANSWER || how == Fault.ERROR_AFTER) {
             call.proceed();
-            throw new SQLException("the answer is lost, for the test", "08006");
+            throw new SQLException("injected fault: the database's reply was lost", "08006");
         }
         if (how == Fault.ABORTED && !call.connection().getAutoCommit()) {
             abortTransaction(call.connection());
         }
-        throw new SQLException("an error, for the test", how == Fault.ABORTED ? "40001" : "HY000");
+        throw new SQLException("injected fault: the call failed", how == Fault.ABORTED ? "40001" : "HY000");
     }
 
     /** Numbers a call, and waits while the process is paused. Returns how the call fails, or null if it does not. */
     private Fault awaitTurn(JdbcCall call) throws InterruptedException {
-        Fault how = number(call);
+        Fault how = assignNumberAndFault(call);
         pause.await();
         return how == Fault.PAUSE ? null : how;
     }
 
-    private synchronized Fault number(JdbcCall call) {
+    private synchronized Fault assignNumberAndFault(JdbcCall call) {
         boolean isNumbered = thread == null || thread.equals(Thread.currentThread());
         if (!isNumbered || !chosen.contains(nextNumber++)) {
             return null;

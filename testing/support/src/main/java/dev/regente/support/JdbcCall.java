@@ -15,10 +15,10 @@ public final class JdbcCall {
     private final Connection connection;
     private final String sql;
 
-    /** Decides what becomes of each call. Runs on the caller's thread, and may block. */
+    /** Handles each intercepted call. Runs on the caller's thread, and may block. */
     @FunctionalInterface
     public interface Interceptor {
-        /** Returns the result of the call; that of {@link JdbcCall#proceed} leaves it unchanged. */
+        /** Returns the result of the call. To leave the call unchanged, return {@link JdbcCall#proceed}. */
         Object intercept(JdbcCall call) throws Throwable;
     }
 

@@ -57,7 +57,7 @@ public final class KubeApiServer implements AutoCloseable {
         started.launch(
                 "etcd",
                 "--data-dir=etcd --unsafe-no-fsync --listen-client-urls=%1$s --advertise-client-urls=%1$s"
-                                .formatted(started.etcd())
+                                .formatted(started.etcdUrl())
                         + " --listen-peer-urls=%1$s --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s"
                                 .formatted(peers));
         started.startAgain();
@@ -65,8 +65,8 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     /**
-     * A server needs seconds until it listens, also after a restart. Linux does not give the port of this socket to others meanwhile, and
-     * lets the server bind it, because the socket does not listen.
+     * Reserves a port for the seconds until a server listens on it, also after a restart. Linux gives the port of a bound
+     * socket to no other process that asks for a free one, but lets the server bind it, because this socket does not listen.
      */
     private static Socket reservePort() throws IOException {
         Socket socket = new Socket();
@@ -85,12 +85,12 @@ public final class KubeApiServer implements AutoCloseable {
         }
     }
 
-    private String etcd() {
+    private String etcdUrl() {
         return "http://127.0.0.1:" + ports.get(1);
     }
 
     private void createCredentials() throws IOException, InterruptedException {
-        // signed by itself, so it is its own authority, and that of clients
+        // the certificate is self-signed, and also serves as the CA for client certificates
         openssl("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=kube-apiserver"
                 + " -addext subjectAltName=IP:127.0.0.1 -keyout ca.key -out ca.crt");
         Files.writeString(directory.resolve("tokens.csv"), adminToken + ",admin,1,system:masters\n");
@@ -128,7 +128,7 @@ public final class KubeApiServer implements AutoCloseable {
         // a loopback address may be advertised only without a reconciler; no controller creates service accounts
         server = launch(
                 "kube-apiserver",
-                "--etcd-servers=" + etcd() + " --bind-address=127.0.0.1 --secure-port=" + port()
+                "--etcd-servers=" + etcdUrl() + " --bind-address=127.0.0.1 --secure-port=" + port()
                         + " --advertise-address=127.0.0.1 --endpoint-reconciler-type=none"
                         + " --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC"
                         + " --tls-cert-file=ca.crt --tls-private-key-file=ca.key --client-ca-file=ca.crt"
@@ -169,7 +169,7 @@ public final class KubeApiServer implements AutoCloseable {
     /**
      * Writes a kubeconfig into the {@link #directory}.
      *
-     * @param loopbackPort that of this server, or of a proxy for it
+     * @param loopbackPort the port of this server, or of a proxy for it
      * @param user the credentials in YAML, such as {@code token: abc}
      */
     public Path kubeconfig(String name, int loopbackPort, String namespace, String user) throws IOException {
@@ -183,12 +183,12 @@ public final class KubeApiServer implements AutoCloseable {
                 """.formatted(loopbackPort, user, namespace));
     }
 
-    /** Runs {@code kubectl} as an administrator, and returns what it printed. Throws that if it fails. */
+    /** Runs {@code kubectl} as an administrator, and returns what it printed. If it fails, the exception has that output. */
     public String kubectl(String... arguments) throws IOException, InterruptedException {
         return kubectlWithInput("", arguments);
     }
 
-    /** Does the same with this standard input. */
+    /** Like {@link #kubectl}, but passes {@code input} as the standard input. */
     public String kubectlWithInput(String input, String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Programs.find("kubectl").orElseThrow().toString(),

@@ -5,8 +5,8 @@ import org.junit.platform.engine.TestTag;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Leaves the browser's pages after each test class with the tag {@code browser}. JUnit finds it as a service. */
-public final class PagesEnd implements TestExecutionListener {
+/** Closes the browser's pages after each test class with the tag {@code browser}. JUnit finds it as a service. */
+public final class PageCleanupListener implements TestExecutionListener {
     private static final TestTag BROWSER = TestTag.create("browser");
 
     @Override

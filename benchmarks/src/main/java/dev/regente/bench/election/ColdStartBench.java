@@ -15,17 +15,20 @@ import picocli.CommandLine.Option;
         name = "cold",
         header = "Measures how long a new cluster takes to elect a leader.",
         description = "Starts whole clusters on empty disks and measures how long they take to agree on a leader.")
-public final class ColdBench extends Measurement {
+public final class ColdStartBench extends Measurement {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--trials", defaultValue = "10", description = "Starts at each level (10).")
+    @Option(
+            names = "--trials",
+            defaultValue = "10",
+            description = "Number of cluster starts for each safety level (10).")
     private int trials;
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        int size = options.onlySize();
-        between("--trials", trials, 1, 10_000);
+        int size = options.requireSingleSize();
+        requireBetween("--trials", trials, 1, 10_000);
         NodePrograms programs = NodePrograms.of(options);
         report.begin(
                 "Cold start",
@@ -36,13 +39,14 @@ public final class ColdBench extends Measurement {
         for (String level : options.levels) {
             Timings times = new Timings();
             for (int trial = 0; trial < trials; trial++) {
-                NodeCluster.Command command = programs.launched(options.algorithms.get(0), level);
+                NodeCluster.Command command = programs.viaLauncher(options.algorithms.get(0), level);
                 try (NodeCluster cluster = new NodeCluster(size, newDirectory(), command)) {
                     List<Integer> nodes = cluster.processes().ids();
                     if (cluster.awaitLeaders(1, nodes, 0, Duration.ofSeconds(60))) {
                         times.addNanos(cluster.nanosToAgree(0, nodes, size, cluster.lastStart()));
                     } else {
-                        warn("no agreement at level " + level + "; " + cluster.lastOutput());
+                        warn("the nodes did not agree on a leader at safety level " + level + "; "
+                                + cluster.lastOutput());
                     }
                 }
             }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         name = "rest",
         header = "Measures what idle nodes cost.",
         description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.")
-public final class RestBench extends Measurement {
+public final class IdleBench extends Measurement {
     private static final String BARE = "bare heartbeat";
     private static final String IDLE = "idle JVM";
 
@@ -33,14 +33,14 @@ public final class RestBench extends Measurement {
             names = "--warm",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "Warm-up time (60s). In less, the bare program is not compiled yet.")
+            description = "Warm-up time (60s). With less, the JIT compiler has not yet compiled the baseline program.")
     private Duration warm;
 
     @Option(
             names = "--window",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "Measuring time (60s).")
+            description = "How long the cost is measured (60s).")
     private Duration window;
 
     /** A JVM that does nothing: the cost of a process without any of our code. */
@@ -54,7 +54,7 @@ public final class RestBench extends Measurement {
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
-        int size = options.onlySize();
+        int size = options.requireSingleSize();
         NodePrograms programs = NodePrograms.of(options);
         report.begin(
                 "At rest",
@@ -69,11 +69,11 @@ public final class RestBench extends Measurement {
             groups.put(BARE, new NodeCluster(size, newDirectory(), programs.bare(true)));
             for (NodeCluster group : groups.values()) {
                 if (!group.awaitLeaders(1, group.processes().ids(), 0, Duration.ofSeconds(60))) {
-                    warn("no agreement; " + group.lastOutput());
+                    warn("the nodes did not agree on a leader; " + group.lastOutput());
                     return false;
                 }
             }
-            groups.put(IDLE, new NodeCluster(1, newDirectory(), programs.program(Idle.class)));
+            groups.put(IDLE, new NodeCluster(1, newDirectory(), programs.mainClass(Idle.class)));
             Pause.millis(warm.toMillis());
             Map<String, List<ProcessCost>> before = new LinkedHashMap<>();
             groups.forEach((name, group) -> before.put(name, group.costs()));
@@ -91,7 +91,7 @@ public final class RestBench extends Measurement {
                         name,
                         before.get(name).size(),
                         all.cpuMillis(),
-                        byRole(group.leader(0, 1), before.get(name), after.get(name)),
+                        cpuCellsByRole(group.leader(0, 1), before.get(name), after.get(name)),
                         all.cpuMillis() / bare.cpuMillis(),
                         all.cpuMillis() / idle.cpuMillis(),
                         all.residentMib(),
@@ -105,7 +105,7 @@ public final class RestBench extends Measurement {
     }
 
     /** Returns the processor time of the leader and of the followers, as cells. */
-    private static String byRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
+    private static String cpuCellsByRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
         if (leader == 0) {
             return "- | -";
         }
