@@ -17,19 +17,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * R13: decides whether this disk may vote. A node without a record cannot know how an earlier disk under its id has voted.
- * Such a node is non-voting: it follows, but neither votes nor acknowledges, until one of three things has happened: enough other
- * nodes to form a cluster are as new as it is; or all other voters say that they never knew another disk of this node; or an
- * operator has requested that this disk replaces the old one, which needs the record of every other voter whose disk was not
- * lost too.
+ * Decides whether this node may vote with its current disk (rule R13).
  *
- * <p>A disk that returned from an older copy may lack votes in the same way. It replaces its own newer version without an
- * operator, because nobody else can have that. So does a running node after a clone of it has taken part.
+ * <p>A node with an empty disk cannot know how an earlier disk voted under its id. It therefore follows the leader, but
+ * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens when a majority of the nodes is
+ * new, so that they form a new cluster; when all other voters confirm that they never knew another disk for this node;
+ * or when an operator has requested a replacement, and every other voter whose disk is not lost too has sent its
+ * record.
+ *
+ * <p>A disk that was restored from an older copy (a <i>returned</i> disk) may lack votes in the same way, and so may a
+ * running node after a clone of it has taken part. Both go through the replacement without an operator, because the
+ * disk is known to belong to this node.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
 
-    /** Gets the changes that concern the roles of this node. */
+    /** Is notified when this node or a peer gains or loses its right to vote. */
     interface Listener {
         /** This disk may vote from now on. Other nodes may have promised terms up to {@code promisedTerm}; 0 if none has. */
         void admitted(long promisedTerm);
@@ -86,7 +89,7 @@ final class Admission {
         return voter.record().disk().admitted() || !node.enforces(Rule.MUTE_WHEN_NEW);
     }
 
-    /** Whether this disk returned from an older copy, and was not admitted since. */
+    /** Whether this disk was restored from an older copy, and has not been admitted since. */
     boolean isReturned() {
         return voter.record().disk().returned();
     }
@@ -140,12 +143,15 @@ final class Admission {
                 + " knew another one";
     }
 
-    /** Makes this voter non-voting for this reason; an empty one ends that. */
+    /** Suspends voting because of this disk problem. An empty string resumes it. */
     void setDiskProblem(String problem) {
         diskProblem = problem;
     }
 
-    /** Whether the settings name nobody who could accept this disk as a voter, and no running node has named the members yet. */
+    /**
+     * Whether this node must first learn the members from a running node, because its settings list no voter that could
+     * accept its disk.
+     */
     private boolean awaitsMembers() {
         if (node.votes()) {
             return node.otherVoters().isEmpty() && !isReturned();
@@ -172,7 +178,7 @@ final class Admission {
 
     /** Continues a replacement with the members that this node has just learned of. */
     void membersChanged() {
-        // one of the two is set when an observer that replaces a disk, or returned from a copy, turns out to be a voter
+        // The two flags differ when an observer with a replaced or restored disk turns out to be a voter.
         if (isNonVoting() && replacing != voter.record().disk().replacing()) {
             replace(forced);
         }
@@ -259,7 +265,7 @@ final class Admission {
                 alsoNew.forEach(each -> founders.put(each, peers.identity(each)));
             }
             if (voter.isCopy()) {
-                // the copy was made before the first vote, and its newer version may have voted since
+                // The copy was made before the first vote, but the original disk may have voted since.
                 requestOwnVotes();
                 replaceIfAccepted();
             } else {
@@ -308,8 +314,8 @@ final class Admission {
     }
 
     /**
-     * Learns that the disk of a peer was replaced, from an answer that only an admitted disk gives. This node cannot know that if it
-     * returned from a copy, or knows the peer only by the disk with which it was added.
+     * Learns that a peer's disk was replaced, from an answer that only an admitted disk can give. This node may have
+     * missed the replacement if its own disk was restored, or if it knows the peer only from the configuration.
      */
     void learnDiskOf(NodeId from, long identity, ReplaceAccepted answer) {
         Long known = peers.identity(from);
@@ -339,40 +345,46 @@ final class Admission {
             return;
         }
         if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && (admitted() || !replacing)) {
-            returnedFromCopy(from);
+            handleRestoredDisk(from);
         } else if (replacing) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
         }
     }
 
-    /** A peer knows of a newer record of this disk than it has: it must not vote until it knows how it has voted. */
-    private void returnedFromCopy(NodeId toldBy) {
+    /** Stops voting until this node has learned its own votes, because a peer has shown that this disk is outdated. */
+    private void handleRestoredDisk(NodeId toldBy) {
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.lostVote();
         requestOwnVotes();
     }
 
-    /** A peer is connected with another live process of this disk. Neither can know how the other one votes. */
-    void cloneIsRunning(NodeId toldBy) {
+    /**
+     * Handles a peer's report that another live process uses a copy of this disk. Neither process can know how the
+     * other votes.
+     */
+    void handleRunningClone(NodeId toldBy) {
         // the peer repeats this for as long as both run
         if (node.started() && node.votes() && admitted() && !node.otherVoters().isEmpty()) {
-            superseded(toldBy, 0);
+            giveUpVote(toldBy, 0);
         }
     }
 
-    /** Handles a refusal that may say that this process lacks the votes of another one, also if it is waiting for its votes already. */
+    /**
+     * Handles a refusal if it says that another process has used this disk, even during a replacement. Returns whether
+     * it did.
+     */
     boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
         // a peer of release 0.5.0 or earlier names no boot number
         boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.votes() && admitted();
         if (refusal.toBoot() != node.boot() || (refusal.usedBoot() == 0 && !isReturned)) {
             return false;
         }
-        superseded(from, refusal.usedBoot());
+        giveUpVote(from, refusal.usedBoot());
         return true;
     }
 
-    /** Gives up the vote, and starts again as a copy of the disk would, in a boot above {@code usedBoot}. */
-    private void superseded(NodeId toldBy, int usedBoot) {
+    /** Stops voting, and continues like a restored disk, with a boot number above {@code usedBoot}. */
+    private void giveUpVote(NodeId toldBy, int usedBoot) {
         listener.lostVote();
         voter.markSuperseded(usedBoot);
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
@@ -404,7 +416,7 @@ final class Admission {
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
-            // nobody but this node can know how a node alone has voted
+            // If no other voter has answered, nobody knows this node's lost votes, so skip far ahead of them.
             long alone = isReturned() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
             long highestPromise = accepted.values().stream().reduce(alone, Math::max);
             knowAnotherDisk.clear();
@@ -415,9 +427,10 @@ final class Admission {
     }
 
     /**
-     * Whether the received records contain every term in which a node has led or may still win. Each such term has the votes
-     * of a majority. If the disks of all voters that have not accepted are lost, one of that majority must be among those that
-     * have. Nodes that keep nothing do not need this: they may issue the token of an earlier leader a second time.
+     * Whether the received records cover every term in which a node has led or may still win. Each such term has the
+     * votes of a majority. So if all voters that have not accepted have lost their disks, those that have accepted must
+     * include a member of every majority. Nodes without disks skip this check: they are allowed to reuse the token of
+     * an earlier leader.
      */
     private boolean knowsEveryTerm() {
         int voters = node.otherVoters().size() + 1;

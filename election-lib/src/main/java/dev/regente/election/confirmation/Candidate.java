@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A campaign, in which a nominee, or a leader that needs a higher term (R12), collects the votes of a majority.
+ * Runs a campaign: collects the votes of a majority for a nominee, or for a leader that needs a higher term (R12).
  *
- * <p>While a barrier runs at this node, or at voters that reported one, the campaign waits for its end instead of failing: a
- * barrier is no refusal, only a delay.
+ * <p>A voter that still supports the previous leader has a <i>barrier</i> (see {@link Voter}). A barrier, here or at
+ * another voter, only delays a vote, so the campaign waits for it to end instead of failing.
  */
 final class Candidate {
     /** The timer that ends the campaign, or the wait for acknowledgements after it. */

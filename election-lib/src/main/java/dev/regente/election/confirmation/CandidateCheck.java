@@ -6,7 +6,7 @@ import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.LocalNode;
 
-/** Whether this node may be a candidate. That depends on its role, its disk and the application. */
+/** Decides whether this node may be a candidate, based on its role, its disk and the application's requests. */
 final class CandidateCheck {
     private final LocalNode node;
     private final Voter voter;

@@ -8,7 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has learned from nodes of another history, and must know after a restart (rule R15).
+ * The durable results of meeting nodes whose membership history conflicts with this node's (rule R15).
  *
  * @param staleBy the node that has shown that this disk is stale; null if none has
  * @param earlierDisks the identities of the disks that belong to the cluster from before a restore
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 public record Conflicts(@Nullable NodeId staleBy, List<Long> earlierDisks) {
     static final Conflicts NONE = new Conflicts(null, List.of());
 
-    /** Keeps no more disks than a cluster has members, the newest ones. */
+    /** Keeps only the newest disks, up to the maximum number of members. */
     public Conflicts {
         int size = earlierDisks.size();
         earlierDisks = List.copyOf(earlierDisks.subList(Math.max(0, size - Configuration.MOST_MEMBERS), size));

@@ -26,13 +26,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The election of one node at the levels {@code tokens} and {@code leased}. It follows a leader until it suspects it. Then its
- * {@link Nominator} finds the next candidate, which the votes and acknowledgements of a majority confirm.
+ * The election kernel of a node whose leaders are confirmed by a majority (levels {@code tokens} and {@code leased}).
+ * The node follows a leader until it suspects that the leader has failed. Its {@link Nominator} then finds the next
+ * candidate, which needs the votes and acknowledgements of a majority.
  *
- * <p>This class receives the events and passes them to the parts that the description of the package names.
+ * <p>This class only dispatches events. The package description lists the classes that handle them.
  */
 public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
-    /** The key of the explanation that this node, while it runs, has found that it may lack votes that were given in its name. */
+    /** The explanation key for a running node that finds that its disk may lack votes that were given under its id. */
     public static final String RETURNED_FROM_COPY = "returned-from-copy";
 
     private static final String STEP_DOWN_END = "STAND-AGAIN";
@@ -184,8 +185,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Whether this peer or this node has another history (R15), or a clone has superseded the peer's process (R13). Kernels beside the
-     * election must then not hear each other.
+     * Whether this peer is ignored because the membership histories conflict (R15), or because a clone has superseded
+     * its process (R13). Other kernels on this node must then not exchange messages with it either.
      */
     public boolean ignores(NodeId peer) {
         return historyCheck.ignores(peer) || peers.processes.isSuperseded(peer);
@@ -406,7 +407,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.Session session) {
             peers.processes.connected(session.peer(), session.number());
         } else if (ask instanceof ElectionAsk.CloneIsRunning clone) {
-            admission.cloneIsRunning(clone.toldBy());
+            admission.handleRunningClone(clone.toldBy());
         } else if (ask instanceof ElectionAsk.DiskProblem problem) {
             setDiskProblem(problem.reason());
         } else if (ask instanceof ElectionAsk.NewCluster) {

@@ -7,18 +7,19 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeMap;
 
 /**
- * Makes a node that takes the leadership again and again, and soon loses it, wait longer each time. Every node records the leads that
- * it sees, and the current leader decides. So a preferred leader that restarts, and forgets its leads, gains nothing.
+ * Delays the return of a preferred leader that keeps gaining and quickly losing the leadership (flapping). Every node
+ * records the leaderships that it sees, and the current leader decides. So a preferred leader gains nothing by
+ * restarting and forgetting its history.
  *
- * <p>A leadership shorter than half the hold-down doubles the wait of its holder, up to sixteen-fold. A longer lead takes back one
- * doubling, and so does a time of sixteen such waits without a brief lead.
+ * <p>A leadership shorter than half the hold-down doubles its holder's wait, up to sixteen-fold. One doubling is undone
+ * by a longer leadership, or when sixteen such waits pass without a short one.
  */
 final class FlapDamping {
     private static final int MAX_DOUBLINGS = 4;
     private static final int CALM_WAITS = 16;
     private static final int DEFAULT_HOLD_DOWN_TIMEOUTS = 4;
 
-    /** The number of doublings, and when the last brief lead ended or the last doubling was taken back. */
+    /** How often a node's wait is doubled, and when that number was last updated. */
     private record Past(int doublings, long sinceNanos) {}
 
     private final LocalNode node;
@@ -32,7 +33,7 @@ final class FlapDamping {
         this.node = node;
     }
 
-    /** Records the active leader, which may be this node. A renewed term is the same lead. */
+    /** Records the active leader, which may be this node. A renewed term counts as the same leadership. */
     void recordLeader(NodeId activeLeader) {
         if (!activeLeader.equals(leader)) {
             recordEnd();

@@ -40,7 +40,7 @@ public final class Follower {
         this.node = node;
     }
 
-    /** The leader followed last, or null; {@link #knownLeader} says whether it still is one. */
+    /** Returns the last leader that this node followed, or null. See {@link #knownLeader} for the current one. */
     public NodeId leader() {
         return leader;
     }

@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The identities of the other nodes' disks, as first met. They are also kept as the plain data that is written, because a
- * node writes all of them whenever it meets another one.
+ * An immutable map from other nodes to the identities of their disks, as first seen. It also caches its serialized
+ * form, because the whole map is written whenever a node is added.
  */
 public final class KnownDisks {
     static final KnownDisks NONE = new KnownDisks(List.of(), new long[0], new long[0]);
@@ -30,7 +30,7 @@ public final class KnownDisks {
         return records;
     }
 
-    /** The identity of this node's disk; 0 if it is not known. */
+    /** Returns the identity of the given node's disk, or 0 if it is not known. */
     long identity(NodeId node) {
         int place = Arrays.binarySearch(nodes, node.number());
         return place < 0 ? 0 : identities[place];
@@ -41,12 +41,14 @@ public final class KnownDisks {
         return Arrays.stream(nodes).mapToObj(number -> NodeId.of((int) number)).toList();
     }
 
-    /** Whether the disk of this node is known. */
+    /** Whether the disk of the given node is known. */
     boolean has(NodeId node) {
         return Arrays.binarySearch(nodes, node.number()) >= 0;
     }
 
-    /** The boot number with which this node's disk last returned from a copy; 0 if none is known. */
+    /**
+     * Returns the boot number with which the given node's disk was last restored from a copy, or 0 if none is known.
+     */
     int returnedBoot(NodeId node) {
         int place = Arrays.binarySearch(nodes, node.number());
         return place < 0 ? 0 : returnedBoot((Value.Rec) records.get(place));

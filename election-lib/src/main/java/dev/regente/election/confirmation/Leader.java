@@ -15,8 +15,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The leadership of this node, from the win of a term to its activation (R3) and its end, and the lease (R4). A process has one lead
- * term: a newer win ends the older one for good, though a lease that was counted already may run out (R3, R12).
+ * The state of this node as a leader: it wins a term, becomes active when a majority acknowledges a heartbeat (R3), and
+ * holds a lease (R4) until the leadership ends.
+ *
+ * <p>The <i>lead term</i> is the newest term that this process has won. Winning a newer term permanently ends the older
+ * one, although a lease that was already granted stays valid until it expires (R3, R12).
  */
 final class Leader {
     static final String HEARTBEAT = "HEARTBEAT";
@@ -212,7 +215,8 @@ final class Leader {
     // ------------------------------------------------------------------ the lease
 
     /**
-     * R4: extends the leadership until one lease after the Q-th newest send stamp that voters have acknowledged; Q is the quorum.
+     * R4: extends the leadership until one lease after the send time of the newest heartbeat that a majority has
+     * acknowledged.
      *
      * @return whether the lead term became active
      */

@@ -17,7 +17,10 @@ import dev.regente.election.protocol.Rule;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** R8: passes the leadership from one node to another, and handles releases. The old lead ends before the new one begins. */
+/**
+ * Transfers the leadership to another node, and handles resignations (rule R8). The old leadership always ends before
+ * the new one begins.
+ */
 final class LeadershipTransfers {
     static final String DRAIN = "DRAIN";
     private static final int DRAIN_TIMEOUTS = 4;
@@ -183,9 +186,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Tells the heir to campaign, and at once asks the other voters to vote for it in the next term. So they write while the heir
-     * writes, and their answers are on the way when its VOTE leaves. It counts none of them before its own vote is durable
-     * (R1).
+     * Tells the successor to campaign, and at once asks the other voters to vote for it in the next term. All nodes
+     * then write their votes in parallel. The successor counts none of them before its own vote is durable (R1).
      */
     private Heir sendHandOff(long term, NodeId successor) {
         long nextTerm = Math.max(roles.candidate.highestTerm(), voter.promisedTerm()) + 1;
@@ -224,7 +226,7 @@ final class LeadershipTransfers {
         roles.campaign();
     }
 
-    /** Handles the end of another node's lead. */
+    /** Handles the resignation of a leader, and votes for its successor if it names one. */
     void handleResigned(NodeId from, Resigned resigned) {
         Release release = new Release(from, resigned.term());
         Heir heir = resigned.heir();

@@ -20,26 +20,29 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * R15: recognises nodes whose members cannot belong to one history with those of this node, and decides which of the two stops.
+ * Detects peers whose membership history conflicts with this node's, and decides which side must stop (rule R15).
  *
- * <p>An old or empty disk can be a majority of the members that it knows, and win terms that nobody else sees. So its members may look
- * newer. But R14 lets no leader go back by more than one version, and by none if a single voter made the change: a higher term with an
- * older version shows a disk that has forgotten. A node ignores such a peer. It stops for good only on proof that its own disk is the one.
+ * <p>Nodes with old or empty disks can form a majority of the members that they know, and win terms that nobody else
+ * sees. Their configuration may then look newer than the real one. But under R14 a new leader's configuration is at
+ * most one version behind, and not behind at all if a single voter made the change. So a higher term with an older
+ * version reveals a disk that has lost data.
+ *
+ * <p>This node ignores such a peer. It stops permanently only on proof that its own disk is the stale one.
  */
 final class MembershipHistoryCheck {
     /** What a message shows about its sender. */
     private enum Verdict {
-        /** Both may belong to one cluster. */
+        /** The sender and this node may belong to the same cluster. */
         SAME,
-        /** It has continued from older members than this node has. */
+        /** The sender has continued from an outdated configuration. */
         BEHIND,
-        /** It names later members than those from which this node has continued, and has not sent them yet. */
+        /** The sender reports a later configuration than this node continued from, but has not sent it yet. */
         MAY_BE_AHEAD,
-        /** This node has continued from older members than it has. */
+        /** This node has continued from a configuration that is older than the sender's. */
         AHEAD,
-        /** Both have changed their members in different ways. */
+        /** The sender and this node have made different membership changes. */
         FORKED,
-        /** It belongs to the cluster from before a restore. */
+        /** The sender belongs to the cluster from before a restore. */
         EARLIER,
         /** The disk of this node has forgotten a change. */
         PROVES_STALE
@@ -55,7 +58,7 @@ final class MembershipHistoryCheck {
     private boolean restored;
     /** The peers that know another disk under the id of this node. */
     private final TreeSet<NodeId> knowAnotherDisk = new TreeSet<>();
-    /** The connected peers of another history. */
+    /** The connected peers whose history conflicts with this node's. */
     private final TreeMap<NodeId, Verdict> ignored = new TreeMap<>();
 
     MembershipHistoryCheck(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
@@ -77,17 +80,22 @@ final class MembershipHistoryCheck {
         return voter.record().conflicts().staleBy() != null;
     }
 
-    /** Whether this node exchanges nothing with that peer but its members. */
+    /** Whether this node ignores all messages of the peer, except for its configuration. */
     boolean ignores(NodeId peer) {
         return isStale() || ignored.containsKey(peer);
     }
 
-    /** A connection has begun or ended: the next one may lead to another disk. */
+    /**
+     * Forgets the verdict on a peer when its connection opens or closes, because the next one may lead to another disk.
+     */
     void forget(NodeId peer) {
         ignored.remove(peer);
     }
 
-    /** Whether the members in this message may replace those of this node: not if either node knows the other by another disk. */
+    /**
+     * Whether this node may adopt the configuration in this message. It may not if either node knows the other by a
+     * different disk.
+     */
     boolean mayAdopt(NodeId from, ElectionMessage message) {
         Long known = peers.identity(from);
         boolean isStranger = hasVote() && known != null && known != message.identity();
@@ -114,7 +122,7 @@ final class MembershipHistoryCheck {
         noteKnownDisk(from, message);
         Verdict before = ignored.get(from);
         boolean mayHaveChanged = theirs != null || (before != Verdict.FORKED && id.equals(roles.members.id()));
-        Verdict verdict = before == null || mayHaveChanged ? judge(from, message, id, theirs) : before;
+        Verdict verdict = before == null || mayHaveChanged ? classify(from, message, id, theirs) : before;
         if (verdict == Verdict.SAME) {
             ignored.remove(from);
             endLeadIfOvertaken(from, message, theirs);
@@ -127,9 +135,9 @@ final class MembershipHistoryCheck {
         }
         ignored.put(from, verdict);
         if (verdict != before) {
-            node.explain(Explanation.OTHER_HISTORY, "of", from, "reason", inWords(verdict));
+            node.explain(Explanation.OTHER_HISTORY, "of", from, "reason", describe(verdict));
         }
-        // members are answered with members only once, or two nodes would never stop
+        // Answer a configuration with this node's own only once, or the two nodes would answer each other for ever.
         boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
         if (mayBeStale && node.started() && (theirs == null || before == null)) {
             roles.members.tell(from);
@@ -137,7 +145,7 @@ final class MembershipHistoryCheck {
         return false;
     }
 
-    /** Notes by which disk the sender knows this node, if the message says so. */
+    /** Records which disk the sender knows for this node, if the message contains that. */
     private void noteKnownDisk(NodeId from, ElectionMessage message) {
         long known = knownDisk(message.body());
         if (known == 0 || known == node.identity()) {
@@ -160,7 +168,8 @@ final class MembershipHistoryCheck {
     }
 
     /** @param theirs the members of the sender, if the message contains more than their id */
-    private Verdict judge(NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
+    private Verdict classify(
+            NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
         if (isOfEarlierCluster(message)) {
             // a node without a vote listens, and so notices that it was restored into a cluster that still runs
             return hasVote() ? Verdict.EARLIER : Verdict.SAME;
@@ -192,7 +201,10 @@ final class MembershipHistoryCheck {
                 : Verdict.SAME;
     }
 
-    /** The term that the sender says it has won; 0 if the message names none. The first members take no term. */
+    /**
+     * Returns the term that the sender claims to have won, or 0. This is needed because the initial configuration
+     * carries no term.
+     */
     private static long wonTerm(NodeId from, Body body) {
         if (body instanceof Greeting greeting && from.equals(greeting.leader())) {
             return greeting.term();
@@ -206,8 +218,8 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Ends a leadership that old disks support although later leaders have changed the members. It would never end by itself if the present
-     * leader is none of the members that this node knows, and so is not heard.
+     * Resigns if this node leads with the support of outdated disks, although later leaders have changed the members.
+     * Such a leadership would never end by itself if the real leader is not among the members that this node knows.
      */
     private void endLeadIfOvertaken(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {
         if (theirs != null
@@ -237,7 +249,7 @@ final class MembershipHistoryCheck {
         return restored && !votesThere && !node.roster().votes(from);
     }
 
-    private static String inWords(Verdict verdict) {
+    private static String describe(Verdict verdict) {
         return switch (verdict) {
             case BEHIND -> "it has continued from an old or empty disk";
             case FORKED -> "it has changed the members in another way, after a disk was lost or came back";

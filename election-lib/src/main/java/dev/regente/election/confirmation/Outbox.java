@@ -31,7 +31,7 @@ final class Outbox {
         OWN_ACK,
         /** This disk has replaced a lost one. */
         REPLACED,
-        /** This disk, which returned from a copy, may vote again. */
+        /** This disk, which was restored from a copy, may vote again. */
         UP_TO_DATE
     }
 
@@ -78,7 +78,7 @@ final class Outbox {
         }
     }
 
-    /** Has the kernel perform a step now, or as soon as all earlier writes are durable. */
+    /** Queues a step for the kernel to perform as soon as all earlier writes are durable. */
     void step(Next step) {
         if (isDurable(lastTicket)) {
             ready.add(step);

@@ -8,8 +8,8 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * R13, the side of the other voters: answers a peer whose disk replaces a lost one or has returned from an older copy, and stops counting
- * the votes that this peer has forgotten. {@link Admission} is the side of that peer.
+ * Answers a peer whose disk replaces a lost one or was restored from an older copy, and stops counting the votes that
+ * the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that peer.
  */
 record PeerDisks(
         LocalNode node, Voter voter, Outbox outbox, Peers peers, Admission admission, Admission.Listener listener) {
@@ -36,20 +36,22 @@ record PeerDisks(
             handleReturnedDisk(from, boot);
         }
         long lease = voter.record().leaseNanos();
-        // a record that returned from a copy lacks the newest votes, but they are not that many terms higher
+        // A restored record lacks its newest votes, but their terms are less than LEAP above the one that it has.
         long promised = voter.promisedTerm() + (admission.isReturned() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
     }
 
-    /** Handles the request of a known disk that returned from an older copy. Only such a disk has so many boots. */
+    /**
+     * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number so high.
+     */
     private void handleReturnedDisk(NodeId from, int boot) {
-        if (peers.returned(from, boot)) {
+        if (peers.recordReadmissionRequest(from, boot)) {
             node.publish(new ElectionNotice.DiskReturned(from));
         }
         listener.votesForgotten(from);
     }
 
-    /** Handles a vote that a peer has given to this node and does not know any more. */
+    /** Handles the discovery that a peer has forgotten a vote that it gave to this node. */
     void handleForgottenVote(NodeId from, int boot, long term) {
         if (node.enforces(Rule.PEERS_REMEMBER)) {
             node.explain("returned-disk", "of", from, "hadPromised", term);
@@ -59,7 +61,9 @@ record PeerDisks(
         }
     }
 
-    /** Tells a peer that its disk returned from an older copy. If its message was only late, it ignores this. */
+    /**
+     * Tells a peer that its disk seems to be an older copy. The peer ignores this if its message was merely delayed.
+     */
     void tellReturned(NodeId peer, int boot) {
         if (node.enforces(Rule.PEERS_REMEMBER) && node.otherVoters().contains(peer)) {
             node.send(peer, new ReplaceRefused(boot, ReplaceRefused.RETURNED));

@@ -86,9 +86,8 @@ final class PeerMessages {
             return;
         }
         if (body instanceof ReplaceRequest) {
-            // A superseded process has raised its boot number when this answer arrives, and ignores it. One of release
-            // 0.5.0 or
-            // earlier does so only after its admission, and is not heard until then
+            // A superseded process has raised its boot number by the time this answer arrives, and ignores it. A
+            // process of release 0.5.0 or earlier raises it only after its admission, and is not heard until then.
             disks.handleReplaceRequest(from, message.boot(), message.identity());
             return;
         }
@@ -131,7 +130,10 @@ final class PeerMessages {
 
     // ------------------------------------------------------------------ members
 
-    /** R14: sends the newest members to a node that has older ones, or shows one with newer ones that this node needs them. */
+    /**
+     * R14: sends this node's configuration to a peer that has an older one. If the peer's is newer, sends a greeting,
+     * which makes the peer send its configuration.
+     */
     private void compareMembers(NodeId from, int newer) {
         if (newer < 0) {
             roles.members.tell(from);
@@ -140,7 +142,9 @@ final class PeerMessages {
         }
     }
 
-    /** R14: refuses to support a candidate with older members. Returns whether this message asked for that. */
+    /**
+     * R14: refuses to support a candidate with an older configuration. Returns whether the message asked for support.
+     */
     private boolean refuseOlder(NodeId from, int boot, Body body) {
         if (!node.enforces(Rule.NO_VOTE_FOR_OLDER_MEMBERS)) {
             return false;

@@ -11,20 +11,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * R13: tells apart processes that use copies of one disk. A restart raises the boot number, so a process is <i>superseded</i> if another one
- * has spoken for its disk with the same or a higher boot number. It may lack the votes of that process, and is ignored until it has raised its
- * own number, which it does only by giving up its vote.
+ * Distinguishes processes that use copies of the same disk (rule R13). A restart raises the boot number, so a process
+ * is <i>superseded</i> if another process has used its disk's identity with the same or a higher boot number. A
+ * superseded process may lack the votes of the other. It is ignored until it raises its own boot number, which it can
+ * only do by giving up its vote.
  *
- * <p>This needs a host that names the session of each connection. Without one, {@link Peers} compares only boot numbers.
+ * <p>This needs a host that reports the session (a random number of the process) of each connection. Without one,
+ * {@link Peers} compares only boot numbers.
  */
 final class PeerProcesses {
-    private record Speaker(long identity, int boot, long session) {
+    private record PeerProcess(long identity, int boot, long session) {
         Value.Rec addTo(Value.Rec rec) {
             return rec.with("identity", identity).with("boot", boot).with("session", session);
         }
 
-        static Speaker of(Value.Rec rec) {
-            return new Speaker(rec.num("identity"), rec.integer("boot"), rec.num("session"));
+        static PeerProcess of(Value.Rec rec) {
+            return new PeerProcess(rec.num("identity"), rec.integer("boot"), rec.num("session"));
         }
     }
 
@@ -35,12 +37,12 @@ final class PeerProcesses {
     private final TreeMap<NodeId, Long> sessions = new TreeMap<>();
 
     /** For each peer, the process that has sent the highest boot number first. */
-    private final TreeMap<NodeId, Speaker> newest = new TreeMap<>();
+    private final TreeMap<NodeId, PeerProcess> newest = new TreeMap<>();
 
     /** For each peer, the process that was the newest one before that. */
-    private final TreeMap<NodeId, Speaker> previous = new TreeMap<>();
+    private final TreeMap<NodeId, PeerProcess> previous = new TreeMap<>();
 
-    /** For each peer, the session whose return from a copy this process has answered last. */
+    /** For each peer, the last session whose request as a restored disk this node has answered. */
     private final TreeMap<NodeId, Long> answered = new TreeMap<>();
 
     /** The peers whose last message on the present connection came from a superseded process. */
@@ -51,13 +53,16 @@ final class PeerProcesses {
         this.voter = voter;
     }
 
-    /** A process has connected. That changes nothing until it sends a message: the connection may be an old one that a proxy has delayed. */
+    /**
+     * Records the session of a new connection. The process counts as the newest only once it sends a message, because
+     * the connection may be an old one that a proxy has delayed.
+     */
     void connected(NodeId peer, long session) {
         sessions.put(peer, session);
         superseded.remove(peer);
-        Speaker earlier = previous.get(peer);
+        PeerProcess earlier = previous.get(peer);
         if (earlier != null && earlier.session() == session) {
-            // before any heartbeat, after which it would say that it is ready
+            // Refuse a known superseded process at once, before a heartbeat makes it report that it is ready.
             refuse(peer, earlier.boot(), newest.get(peer).boot());
         }
     }
@@ -78,8 +83,8 @@ final class PeerProcesses {
         if (session == null || (known.has(from) && known.identity(from) != message.identity())) {
             return true;
         }
-        Speaker sender = new Speaker(message.identity(), message.boot(), session);
-        Speaker last = newest.get(from);
+        PeerProcess sender = new PeerProcess(message.identity(), message.boot(), session);
+        PeerProcess last = newest.get(from);
         int lastBoot = last != null && last.identity() == sender.identity() ? last.boot() : 0;
         int returnedBoot = known.returnedBoot(from);
         boolean returns = message.body() instanceof ReplaceRequest && sender.boot() > TermRecord.Disk.LEAP;
@@ -116,7 +121,10 @@ final class PeerProcesses {
         node.send(peer, ReplaceRefused.superseded(boot, Math.max(newestBoot, withRestarts(returnedBoot))));
     }
 
-    /** The boot numbers up to this one are left to the copy that has returned last: its restarts must not overtake the next copy. */
+    /**
+     * Returns the highest boot number that is reserved for the last restored copy, so that its restarts cannot overtake
+     * the next copy.
+     */
     private static int withRestarts(int returnedBoot) {
         boolean hasRoom = returnedBoot > 0 && returnedBoot < Integer.MAX_VALUE - 2 * TermRecord.Disk.LEAP;
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
@@ -126,8 +134,8 @@ final class PeerProcesses {
     void fields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);
-            state.byNode("newestProcesses", "of", newest, (rec, it) -> it.addTo(rec), Speaker::of);
-            state.byNode("previousProcesses", "of", previous, (rec, it) -> it.addTo(rec), Speaker::of);
+            state.byNode("newestProcesses", "of", newest, (rec, it) -> it.addTo(rec), PeerProcess::of);
+            state.byNode("previousProcesses", "of", previous, (rec, it) -> it.addTo(rec), PeerProcess::of);
             state.byNode("answeredSessions", "of", "number", answered);
             state.nodes("superseded", superseded);
         } else {

@@ -8,7 +8,7 @@ import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The other nodes and their identities (R13). */
+/** Tracks the disk identity and the boot number of each peer, and decides whose messages and votes count (rule R13). */
 final class Peers {
     private final LocalNode node;
     private final Voter voter;
@@ -20,11 +20,14 @@ final class Peers {
     /** When the last message of each peer arrived. */
     private final TreeMap<NodeId, Long> lastHeardNanos = new TreeMap<>();
     /** The write that makes the identity of a peer durable. Its votes and acknowledgements count only after that. */
-    private final TreeMap<NodeId, Long> identityWrites = new TreeMap<>();
+    private final TreeMap<NodeId, Long> identityWriteTickets = new TreeMap<>();
 
-    /** The peers that have forgotten a vote. Nothing of them is counted until they ask for what they lack. */
+    /**
+     * The peers that have forgotten a vote. Their votes and acknowledgements do not count until they request
+     * readmission.
+     */
     private final TreeSet<NodeId> forgetful = new TreeSet<>();
-    /** The boots in which peers have asked for what their disks lack, after these returned from older copies. */
+    /** The boot number with which each peer last requested readmission, after its disk was restored from a copy. */
     private final TreeMap<NodeId, Integer> returnedBoots = new TreeMap<>();
 
     Peers(LocalNode node, Voter voter, Outbox outbox) {
@@ -75,22 +78,24 @@ final class Peers {
     void replace(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
-        identityWrites.put(id, voter.storeIdentity(id, identity));
+        identityWriteTickets.put(id, voter.storeIdentity(id, identity));
     }
 
-    /** Whether this message is of the known disk, but of an earlier boot: it is late, or the disk was taken back. */
+    /**
+     * Whether this message is from the known disk but an earlier boot. It was either delayed, or the disk was restored.
+     */
     boolean isOfEarlierBoot(NodeId from, ElectionMessage message) {
         Long known = identity(from);
         return known != null && known == message.identity() && message.boot() < boot(from);
     }
 
-    /** Counts nothing of this peer, which has forgotten a vote, until it asks for what it lacks. */
+    /** Stops counting a peer that has forgotten a vote, until it requests readmission. */
     void addForgetful(NodeId id) {
         forgetful.add(id);
     }
 
-    /** Records that this peer asks for what its disk lacks. Returns false if it repeats the question. */
-    boolean returned(NodeId id, int boot) {
+    /** Records that a peer with a restored disk requests readmission. Returns false if the request is a repetition. */
+    boolean recordReadmissionRequest(NodeId id, int boot) {
         forgetful.remove(id);
         return !Integer.valueOf(boot).equals(returnedBoots.put(id, boot));
     }
@@ -101,14 +106,14 @@ final class Peers {
                 || (node.roster().votes(id)
                         && identity(id) != null
                         && !forgetful.contains(id)
-                        && outbox.isDurable(identityWrites.getOrDefault(id, 0L)));
+                        && outbox.isDurable(identityWriteTickets.getOrDefault(id, 0L)));
     }
 
     void fields(StateFields state) {
         state.nodes("links", node.connectedPeers());
         state.byNode("boots", "of", boots, (rec, boot) -> rec.with("number", boot), rec -> rec.integer("number"));
         state.byNode("heardNanos", "of", "number", lastHeardNanos);
-        state.byNode("meetings", "of", "number", identityWrites);
+        state.byNode("meetings", "of", "number", identityWriteTickets);
         // both are saved only if they are not empty, so that recorded runs keep their fingerprints
         if (state.optional("forgetful", !forgetful.isEmpty())) {
             state.nodes("forgetful", forgetful);

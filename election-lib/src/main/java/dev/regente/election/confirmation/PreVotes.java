@@ -8,8 +8,8 @@ import dev.regente.election.protocol.LocalNode;
 import java.util.TreeMap;
 
 /**
- * R9, the side that answers: whether this node would vote for a candidate now. Nothing durable changes. A node that got a no is
- * sent a yes, without asking again, as soon as the answer changes.
+ * Answers the pre-votes of other nodes: would this node vote for the sender now (rule R9)? Nothing is written to disk.
+ * A node that was told no is sent a yes as soon as the answer changes, without having to ask again.
  */
 final class PreVotes {
     private final LocalNode node;

@@ -10,9 +10,9 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeSet;
 
 /**
- * The return of the preferred leader: a node that outranks the leader asks it for the leadership. It must be eligible and have followed for
- * the hold-down, all the time with links in both directions to a majority that includes the leader. It never campaigns against
- * an active leader, and the leader may make it wait longer: see {@link FlapDamping}.
+ * Asks the leader to transfer the leadership to this node, if this node has a higher rank. The node must be eligible,
+ * and must have been a follower for the hold-down time, with two-way links to a majority that includes the leader. It
+ * never campaigns against an active leader, and the leader may make it wait longer: see {@link FlapDamping}.
  */
 final class PreferredLeaderTakeover {
     static final String HOLD_DOWN = "HOLD-DOWN";

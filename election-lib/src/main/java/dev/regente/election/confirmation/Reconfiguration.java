@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * R14: the members of the cluster. The first configuration is that of the settings. An active leader can replace it by one whose
- * majorities all share a voter with the present ones; a node takes over the newest one that it hears of, unless it leads.
+ * Changes the members of the cluster (rule R14). The first configuration comes from the settings. An active leader can
+ * replace it by one whose majorities all overlap with the current ones. A node that is not the leader adopts the newest
+ * configuration that it hears of.
  */
 final class Reconfiguration {
     private final LocalNode node;
@@ -33,9 +34,9 @@ final class Reconfiguration {
     private final TreeSet<NodeId> storedBy = new TreeSet<>();
 
     /**
-     * Creates the members of the settings.
+     * Creates the component, which starts with the members of the settings.
      *
-     * @param greet asks a node for its greeting: that of a stranger was ignored
+     * @param greet asks a new member for its greeting, because that was ignored while the node was not a member
      */
     Reconfiguration(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
         this.node = node;
@@ -56,7 +57,7 @@ final class Reconfiguration {
         return current == null ? Configuration.Id.FIRST : current.id();
     }
 
-    /** Takes over the configuration of the record with which this node starts. */
+    /** Applies the configuration that is stored on disk, when the node starts. */
     void start() {
         Configuration current = current();
         if (current != null) {
@@ -80,7 +81,7 @@ final class Reconfiguration {
         return current != null && current.member(node.self()).isEmpty();
     }
 
-    /** Names the configuration in messages as soon as it is durable. */
+    /** Handles a durable write. Once the configuration is on disk, messages carry its id. */
     void durable(long durableTicket) {
         if (ticket != 0 && ticket <= durableTicket) {
             ticket = 0;
@@ -106,12 +107,14 @@ final class Reconfiguration {
         node.roster().ids().stream().filter(each -> !each.equals(node.self())).forEach(this::tell);
     }
 
-    /** Whether to take over this configuration: it is newer, and this node does not count majorities of its own one. */
+    /**
+     * Whether to adopt this configuration: it must be newer, and this node must not be leading under its current one.
+     */
     boolean accepts(Configuration other) {
         return other.id().compareTo(id()) > 0 && !leader.isSendingHeartbeats();
     }
 
-    /** Takes over a configuration, and makes it durable. */
+    /** Adopts a configuration, and writes it to disk. */
     void install(Configuration next) {
         Roster before = node.roster();
         Configuration now = current();
@@ -142,7 +145,7 @@ final class Reconfiguration {
         }
     }
 
-    /** A new voter is known by its disk, so it need not wait until all others have said that they knew no earlier one. */
+    /** Admits the disk that the configuration names for a new voter, which can then skip the checks for a new disk. */
     private void admit(Configuration.Member added) {
         if (!added.id().equals(node.self())) {
             Long known = peers.identity(added.id());
@@ -151,7 +154,7 @@ final class Reconfiguration {
             }
         } else if (added.identity() == node.identity() && !voter.record().disk().admitted()) {
             if (voter.isCopy()) {
-                // the copy was made while this node observed, and its newer version may have voted since
+                // The copy was made while this node was an observer, but the original disk may have voted since.
                 voter.markReturned();
             } else {
                 voter.admit();
@@ -161,8 +164,8 @@ final class Reconfiguration {
 
     // ------------------------------------------------------------------ the leader
 
-    /** Gives the configuration the term that this node has won, so that those of two leaders differ. */
-    void takeTerm(long term) {
+    /** Stamps the configuration with the term that this node has won, so that two leaders' configurations differ. */
+    void stampWithTerm(long term) {
         Configuration current = current();
         if (current != null && node.enforces(Rule.MEMBERS_TAKE_TERM)) {
             ticket = voter.storeConfiguration(current.inTerm(term));
@@ -177,7 +180,7 @@ final class Reconfiguration {
         }
     }
 
-    /** Whether this node has the present configuration, as far as the leader knows. */
+    /** Whether the given node has stored the current configuration, as far as the leader knows. */
     boolean isStoredBy(NodeId other) {
         return current() == null || storedBy.contains(other);
     }
@@ -205,7 +208,7 @@ final class Reconfiguration {
         return missing;
     }
 
-    /** Changes the members. Returns why not, or null if the change has begun. */
+    /** Starts a membership change. Returns the reason for a refusal, or null if the change has begun. */
     @Nullable
     String change(List<Configuration.Member> next) {
         Configuration now = current();

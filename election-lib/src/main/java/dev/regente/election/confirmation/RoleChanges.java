@@ -174,7 +174,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ campaigns
 
-    /** Has the nominator find the next candidate, if there is no leader. */
+    /** Asks the nominator to find the next candidate, if there is no leader. */
     void startNomination() {
         if (!maySeekLeader() || candidate.isCampaigning() || stagger.isWaiting()) {
             return;
@@ -192,7 +192,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Begins the nomination that this node has put off in favour of better ones. */
+    /** Starts the nomination that this node has postponed in favour of higher-ranked nodes. */
     void takeTurn() {
         stagger.stop();
         startNomination();
@@ -286,7 +286,10 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** R11: leaves another candidate the time to win, also at its next attempt. Slow campaigns would keep overtaking each other. */
+    /**
+     * R11: pauses long enough for another candidate to win, even at its second attempt. Otherwise slow campaigns would
+     * keep overtaking each other.
+     */
     private void giveWayTo(NodeId other) {
         node.explain("gives-way", "to", other);
         if (leader.isSendingHeartbeats()) {
@@ -308,7 +311,7 @@ final class RoleChanges implements Nominator.Confirmation {
             if (!node.enforces(Rule.STABLE_BEFORE_RESET)) {
                 failures = 0;
             }
-            won(term);
+            startWonTerm(term);
         }
     }
 
@@ -353,32 +356,32 @@ final class RoleChanges implements Nominator.Confirmation {
     // ------------------------------------------------------------------ leading
 
     /** Starts to lead in a term that a majority has voted for. A majority must acknowledge it before it becomes active. */
-    private void won(long term) {
+    private void startWonTerm(long term) {
         node.startTimer(
                 Candidate.DEADLINE,
                 node.settings().timeoutNanos() + node.settings().barrierNanos());
-        members.takeTerm(term);
+        members.stampWithTerm(term);
         leader.win(term, candidate.release());
         if (leader.token() == term) {
             // the term is active already only if the rule ACKS_BEFORE_ACTIVE is off
-            activated();
+            handleActivation();
         }
     }
 
     void handleAck(NodeId from, long term, long stampNanos) {
         if (leader.handleAck(from, term, stampNanos)) {
-            activated();
+            handleActivation();
         }
     }
 
     /** Counts the acknowledgements again after the identity of a peer became durable. */
     void countAcks() {
         if (leader.isAwaitingAcks() && leader.countAcks()) {
-            activated();
+            handleActivation();
         }
     }
 
-    private void activated() {
+    private void handleActivation() {
         node.stopTimer(Candidate.DEADLINE);
         follower.endStartGrace();
         leaderBecameActive();
@@ -447,7 +450,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ other members
 
-    /** R14: takes over newer members. The votes that a campaign has collected are of the older ones. */
+    /** R14: adopts a newer configuration. A running campaign ends, because its votes were counted under the old one. */
     void changeMembers(Configuration newer) {
         if (members.accepts(newer)) {
             members.install(newer);

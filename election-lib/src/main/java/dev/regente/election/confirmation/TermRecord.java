@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
  * @param ackedTerm the highest term in which a leader was acknowledged, or may be without a further write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
- * @param leaseNanos the longest barrier, not lease, that this voter may have given and forgotten (rule R5)
+ * @param leaseNanos the longest barrier that may still be in force when this voter restarts (rule R5)
  * @param disk the disk that holds the record
  * @param configuration the newest configuration (rule R14); null for that of the settings
- * @param conflicts what nodes of another history have shown (rule R15)
+ * @param conflicts the conflicts with other nodes' membership histories (rule R15)
  */
 public record TermRecord(
         long promisedTerm,
@@ -42,8 +42,7 @@ public record TermRecord(
      * @param admitted whether this disk may vote
      * @param replacing whether it has asked to replace a lost disk, and was not admitted since
      * @param copy the last {@linkplain dev.regente.election.kernel.Restored#copy copy} that this record knows of
-     * @param returned whether the record may be older than the last vote of the node, and was not admitted since. It then takes
-     *     the place of its own newer version as if that were lost
+     * @param returned whether the disk was restored from a copy and not admitted since, so that it may lack votes
      */
     public record Disk(
             NodeId self,
@@ -55,8 +54,8 @@ public record TermRecord(
             long copy,
             boolean returned) {
         /**
-         * More boots and terms than a node can have had between a copy and its return. Messages of the newer version then count
-         * as those of an earlier boot, and no token is given twice.
+         * A jump that exceeds the boots and terms that a node can go through between a backup and its restore. After
+         * the jump, messages of the original disk count as those of an earlier boot, and no token is issued twice.
          */
         static final int LEAP = 1_000_000;
 
@@ -74,8 +73,8 @@ public record TermRecord(
         }
 
         /**
-         * Marks that this record may be older than the last vote of the node. One that is not admitted only notes the copy, which
-         * counts at its admission: until then it is not known to be this node's disk.
+         * Marks that this record may be older than the node's last vote. A disk that is not admitted yet only records
+         * the copy, which takes effect at its admission: until then it is not known to belong to this node.
          */
         Disk returned(long newCopy) {
             boolean voted = admitted || returned;
@@ -112,7 +111,7 @@ public record TermRecord(
         return disk.boot;
     }
 
-    /** The numbers that were members and are none now. The known disks stand in for a history that release 0.3 did not keep. */
+    /** Returns the ids of former members. The known disks are included, because release 0.3 kept no history. */
     public Set<NodeId> removedMembers() {
         Set<NodeId> removed = new TreeSet<>();
         if (configuration != null) {

@@ -18,11 +18,14 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * Enforces the rules for voters: the vote (R1), the barrier (R2, R3) and the quarantine (R5). They also bind this node's own
- * campaigns.
+ * Gives or refuses this node's votes and acknowledgements, also in its own campaigns.
  *
- * <p>The record in memory may be ahead of the one on disk. That only makes this voter more careful: a message that depends on a
- * write waits in the {@link Outbox} until the write is durable.
+ * <p>A voter votes for one candidate in each term (R1). After acknowledging a leader, it supports no other node for one
+ * lease: this is its <i>barrier</i> (R2, R3). After a restart it assumes that a barrier is still running: this is the
+ * <i>quarantine</i> (R5).
+ *
+ * <p>The record in memory may be ahead of the one on disk. That is safe, because a message that depends on a write
+ * waits in the {@link Outbox} until the write is durable.
  */
 final class Voter {
     private final LocalNode node;
@@ -79,8 +82,8 @@ final class Voter {
     }
 
     /**
-     * R5: starts as if a barrier ran, because an earlier process may have given one, unless it never voted. A voter
-     * without a disk cannot know that. If it is the only voter, its barriers protected no other node.
+     * R5: starts the quarantine, unless this node has never voted. A voter without a disk cannot know whether it has,
+     * so it always waits, except if it is the only voter.
      */
     void start(TermRecord restored) {
         boolean mayHavePromised = restored.promisedTerm() > 0
@@ -292,7 +295,7 @@ final class Voter {
         }
     }
 
-    /** Records that this disk returned from an older copy. The node continues as in a later boot. */
+    /** Records that this disk was restored from an older copy, and raises the boot number. */
     void markReturned() {
         // also a disk that was not admitted when it was copied may have voted since
         write(record.disk().admit().returned(record.disk().copy()));
@@ -339,7 +342,7 @@ final class Voter {
         return outbox.write(record, Next.NOTHING);
     }
 
-    /** R15: stores what nodes of another history have shown. */
+    /** R15: stores the conflicts with other nodes' membership histories. */
     void storeConflicts(Conflicts conflicts) {
         record = record.with(conflicts);
         outbox.write(record, Next.NOTHING);

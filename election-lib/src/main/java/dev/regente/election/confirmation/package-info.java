@@ -2,6 +2,10 @@
  * Quorum confirmation: a nominee becomes leader only by durable votes of a majority, and at level {@code leased} stays
  * leader only while its lease runs. Rules R1 to R15 of {@code docs/internals/protocol/confirmation.md}. No clocks, threads or I/O.
  *
+ * <p>Terms used here: a <i>disk</i> is a node's data directory, identified by a random number. A <i>boot</i> is one
+ * start of a node, and boots are numbered. A <i>barrier</i> is the time in which a voter supports only the leader that it
+ * last acknowledged. A <i>release</i> is a leader's statement that it has given up its term, which ends those barriers.
+ *
  * <p>{@link dev.regente.election.confirmation.ElectionKernel} receives the events, and {@link
  * dev.regente.election.confirmation.PeerMessages} the messages. Each role has its own state and does not know the others:
  *

@@ -9,8 +9,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection of the application's {@code DataSource}. It goes back with the settings that it came with, or is discarded. Used by one
- * thread.
+ * A connection borrowed from the application's {@code DataSource}. Closing it restores its original settings, or
+ * discards it if that fails. Used by one thread.
  */
 public final class BorrowedConnection implements AutoCloseable {
     private static final Log LOG = Log.of(BorrowedConnection.class).queued();
@@ -27,7 +27,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private @Nullable Integer socketMillis;
     private Runnable endIdleLimit = () -> {};
     private boolean isInTransaction;
-    private boolean hasMetReadOnly;
+    private boolean sawReadOnlyError;
 
     /** Work with a connection. */
     @FunctionalInterface
@@ -41,7 +41,7 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /**
-     * Does work whose statements commit by themselves.
+     * Borrows a connection, and runs the work in auto-commit mode.
      *
      * @throws SQLException also if the connection belongs to a transaction of the caller
      */
@@ -56,12 +56,12 @@ public final class BorrowedConnection implements AutoCloseable {
         return new BorrowedConnection(database);
     }
 
-    /** Whether this is the refusal of a connection that belongs to a transaction of the caller. */
+    /** Whether this failure means that a connection was refused because it is in a transaction of the caller. */
     public static boolean isCallersTransaction(Throwable failure) {
         return failure instanceof SQLException e && Dialect.ACTIVE_TRANSACTION.equals(e.getSQLState());
     }
 
-    /** Does work whose statements commit by themselves. May be called repeatedly. */
+    /** Runs the work in auto-commit mode. May be called repeatedly. */
     public <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
         try {
             if (socketMillis == null) {
@@ -115,7 +115,7 @@ public final class BorrowedConnection implements AutoCloseable {
     /** Begins a transaction, which {@link #close} rolls back unless it is committed. */
     void begin(@Nullable Duration idleLimit) throws SQLException {
         setAutoCommit(false);
-        // also if it was off already: the work may switch it on
+        // Restore auto-commit later even if it was off already, because the work may switch it on.
         autoCommit = autoCommit != null;
         isInTransaction = true;
         if (idleLimit != null) {
@@ -135,11 +135,11 @@ public final class BorrowedConnection implements AutoCloseable {
         }
     }
 
-    /** Notes a failure of work with this connection. */
+    /** Records a failure, so that a connection to a read-only server is discarded when it is closed. */
     void failed(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
-            hasMetReadOnly |= cause instanceof SQLException e && Dialect.isReadOnly(e);
+            sawReadOnlyError |= cause instanceof SQLException e && Dialect.isReadOnly(e);
             cause = cause.getCause();
         }
     }
@@ -171,7 +171,7 @@ public final class BorrowedConnection implements AutoCloseable {
             }
             // After a failover the open connections lead to the demoted server, and new ones to the new primary. But a
             // caller's read-only transaction keeps its connection.
-            return !hasMetReadOnly || (!connection.getAutoCommit() && connection.isReadOnly());
+            return !sawReadOnlyError || (!connection.getAutoCommit() && connection.isReadOnly());
         } catch (SQLException e) {
             LOG.debug("the settings of a connection cannot be restored", e);
             return false;
@@ -182,7 +182,7 @@ public final class BorrowedConnection implements AutoCloseable {
         try {
             connection.abort(Runnable::run);
         } finally {
-            // fails, and so shows a pool that the connection is dead
+            // This call fails, which tells the pool that the connection is dead.
             connection.createStatement().close();
         }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What differs between databases. */
+/** The kind of database, with the SQL and error codes that differ between databases. */
 public enum Dialect {
     POSTGRESQL,
     /** MySQL and MariaDB. */
@@ -21,12 +21,15 @@ public enum Dialect {
     /** The SQL state of "a transaction is active". */
     static final String ACTIVE_TRANSACTION = "25001";
 
-    /** PostgreSQL; the X/Open state; H2 with a similar name, with an empty database, without the schema; Db2; Derby. */
+    /**
+     * The SQL states for a missing table, in this order: PostgreSQL, X/Open, three variants of H2 (a similar name
+     * exists, the database is empty, the schema is missing), Db2 and Derby.
+     */
     private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04", "90079", "42704", "42X05");
 
     private static final int ORACLE_NO_TABLE = 942;
     private static final int SQL_SERVER_NO_TABLE = 208;
-    /** The server runs with {@code --read-only}, or in read-only mode. */
+    /** MySQL's error codes for a server that runs with {@code --read-only}, or in read-only mode. */
     private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
 
     /** Returns the dialect of a connection. Sends nothing to the database. */
@@ -91,7 +94,7 @@ public enum Dialect {
                     case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
                     default -> "REPEATABLE READ";
                 };
-        // changes nothing, and is refused inside a transaction
+        // This statement changes nothing, but MySQL refuses it inside a transaction.
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TRANSACTION ISOLATION LEVEL " + level);
             return false;

@@ -8,8 +8,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Lets the server end a session that falls silent in its transaction, so that a paused process does not keep its locks. PostgreSQL, MySQL
- * and MariaDB can do that. A shorter limit of the application stays.
+ * Sets a timeout after which the server closes a session that is idle in a transaction, so that a paused process does
+ * not keep its locks. Works on PostgreSQL, MySQL and MariaDB. If the application has set a shorter timeout, that one
+ * stays.
  */
 public final class IdleLimit {
     private static final Log LOG = Log.of(IdleLimit.class).queued();
@@ -25,7 +26,7 @@ public final class IdleLimit {
 
     private IdleLimit() {}
 
-    /** Sets the limit for the rest of the transaction. Returns what must run after its end. */
+    /** Sets the timeout for the rest of the transaction. Returns the cleanup to run after the transaction. */
     public static Runnable set(Connection connection, Duration limit) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         long seconds = Math.max(1, limit.plusMillis(999).toSeconds());

@@ -56,7 +56,7 @@ public final class Sql {
      */
     static <T> List<T> lockingQuery(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
             throws SQLException {
-        return acknowledged(connection, sql, values, statement -> rows(statement, reader));
+        return executeAcknowledged(connection, sql, values, statement -> rows(statement, reader));
     }
 
     /**
@@ -65,7 +65,7 @@ public final class Sql {
      * @throws SQLException if the write is not acknowledged; it may have been committed all the same
      */
     static int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
-        return acknowledged(connection, sql, values, PreparedStatement::executeUpdate);
+        return executeAcknowledged(connection, sql, values, PreparedStatement::executeUpdate);
     }
 
     private static <T> List<T> rows(PreparedStatement statement, Row<T> reader) throws SQLException {
@@ -78,7 +78,7 @@ public final class Sql {
         return all;
     }
 
-    private static <T> T acknowledged(
+    private static <T> T executeAcknowledged(
             Connection connection, String sql, @Nullable Object[] values, Execution<T> execution) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         return limited(connection, LIMIT_SECONDS, sql, values, statement -> {
@@ -99,7 +99,7 @@ public final class Sql {
         });
     }
 
-    /** Runs a statement with a time limit; for 0 seconds, with that of the application. */
+    /** Runs a statement with a time limit. If {@code seconds} is 0, the application's own limit applies. */
     public static <T> T limited(
             Connection connection, int seconds, String sql, @Nullable Object[] values, Execution<T> execution)
             throws SQLException {
@@ -110,19 +110,19 @@ public final class Sql {
             int before = dialect == Dialect.H2 ? statement.getQueryTimeout() : 0;
             // SQLite has no server, and its driver would replace the application's busy_timeout
             if (dialect != Dialect.SQLITE && seconds > 0) {
-                limit(statement, seconds);
+                setQueryTimeout(statement, seconds);
             }
             try {
                 return execution.run(statement);
             } finally {
                 if (dialect == Dialect.H2 && seconds > 0 && !connection.isClosed()) {
-                    limit(statement, before);
+                    setQueryTimeout(statement, before);
                 }
             }
         }
     }
 
-    private static void limit(PreparedStatement statement, int seconds) throws SQLException {
+    private static void setQueryTimeout(PreparedStatement statement, int seconds) throws SQLException {
         try {
             statement.setQueryTimeout(seconds);
         } catch (SQLFeatureNotSupportedException e) {
@@ -143,7 +143,7 @@ public final class Sql {
         }
     }
 
-    /** Returns what happened. Drivers add the statement or a position in further lines. */
+    /** Returns the first line of the error message. Drivers add the statement or a position in further lines. */
     static String firstLine(SQLException e) {
         return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }

@@ -6,16 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table of the library that was found. Its statements have the limits of {@link Sql}, and {@code %s} in them stands for the name.
+ * One of the library's tables, known to exist. Its statements have the time limits of {@link Sql}, and {@code %s} in
+ * them stands for the table's name.
  *
- * @param name with its schema, if the database has schemas
+ * @param name the table's name, qualified with its schema if the database has schemas
  */
 public record Table(String name) {
     /** Returns the rows of a query. */
     public <T> List<T> query(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
             throws SQLException {
         try {
-            return Sql.query(connection, named(sql), reader, values);
+            return Sql.query(connection, withTableName(sql), reader, values);
         } catch (SQLException e) {
             throw explain(e);
         }
@@ -31,7 +32,7 @@ public record Table(String name) {
             return query(connection, sql, reader, values);
         }
         try {
-            return Sql.lockingQuery(connection, named(sql) + " FOR UPDATE", reader, values);
+            return Sql.lockingQuery(connection, withTableName(sql) + " FOR UPDATE", reader, values);
         } catch (SQLException e) {
             throw explain(e);
         }
@@ -44,13 +45,13 @@ public record Table(String name) {
      */
     public int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
         try {
-            return Sql.update(connection, named(sql), values);
+            return Sql.update(connection, withTableName(sql), values);
         } catch (SQLException e) {
             throw explain(e);
         }
     }
 
-    private String named(String sql) {
+    private String withTableName(String sql) {
         return sql.replace("%s", name);
     }
 

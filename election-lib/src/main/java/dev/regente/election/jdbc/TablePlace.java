@@ -18,7 +18,9 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
 
     private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]{0,62}";
 
-    /** Returns the name of a table, which becomes part of statements, or refuses it. */
+    /**
+     * Returns the table name if it is safe to insert into SQL, and throws {@link IllegalArgumentException} otherwise.
+     */
     public static String checkName(String table) {
         if (!table.matches(IDENTIFIER + "(\\." + IDENTIFIER + ")?")) {
             throw new IllegalArgumentException(
@@ -54,7 +56,7 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
         return new TablePlace(schema, alternatives, creates, true);
     }
 
-    /** Returns the name of a table with the schema that is set, unless it has its own. */
+    /** Prefixes a table name with the configured schema, unless the name has a schema already. */
     public String qualify(String table) {
         return schema == null || table.contains(".") ? table : schema + "." + table;
     }

@@ -11,19 +11,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** The library's tables in one {@code DataSource}. Blocks; thread-safe. */
+/** Finds or creates the library's tables, and caches them for each {@code DataSource}. Blocks; thread-safe. */
 public final class Tables {
     /** The name of the table for the slots of scheduled jobs, unless another is given. */
     public static final String SLOTS = "regente_slots";
 
-    /** The most characters of a job's name in that table. */
+    /** The maximum length of a job's name in the table of slots. */
     public static final int LONGEST_JOB_NAME = 100;
 
     private static final Map<Key, Tables> ALL = new ConcurrentHashMap<>();
 
-    /** By URL and user. A URL may contain a password, so the keys are never shown. */
+    /** The tables for each JDBC URL and user. A URL may contain a password, so the keys are never shown. */
     private final Map<List<?>, TenantTables> tenants = new ConcurrentHashMap<>();
-    /** The tables that follow no tenant, by the name that the settings give. */
+    /** The tables that are the same for all tenants, by their configured name. */
     private final Map<String, Table> found = new ConcurrentHashMap<>();
 
     /** Makes the statement that creates a table. */
@@ -33,7 +33,7 @@ public final class Tables {
         String of(String name, Dialect dialect);
     }
 
-    /** A {@code DataSource} by its identity. It does not keep it from being collected. */
+    /** A weak key that compares a {@code DataSource} by identity, and lets it be garbage-collected. */
     private static final class Key extends WeakReference<DataSource> {
         private final int hash;
 
@@ -73,8 +73,8 @@ public final class Tables {
         String name = place.qualify(table);
         Table known = tables.found.get(name);
         if (known == null) {
-            Table first = BorrowedConnection.call(
-                    database, connection -> tables.at(connection, place).find(connection, place, name, definition));
+            Table first = BorrowedConnection.call(database, connection -> tables.tenantOf(connection, place)
+                    .find(connection, place, name, definition));
             known = tables.found.computeIfAbsent(name, any -> first);
         }
         return known;
@@ -82,10 +82,10 @@ public final class Tables {
 
     /** Returns the tables in the database to which this connection leads. The {@code DataSource} may route others to other databases. */
     public static TenantTables of(DataSource database, Connection connection, TablePlace place) throws SQLException {
-        return of(database).at(connection, place);
+        return of(database).tenantOf(connection, place);
     }
 
-    private TenantTables at(Connection connection, TablePlace place) throws SQLException {
+    private TenantTables tenantOf(Connection connection, TablePlace place) throws SQLException {
         DatabaseMetaData server = connection.getMetaData();
         List<String> schemas = place.isPerTenant() ? Dialect.of(connection).searchPath(connection) : List.of();
         return tenants.computeIfAbsent(

@@ -12,9 +12,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tables behind one URL and user of a {@code DataSource}. Each is looked up once, in the schemas that the first connection had, and
- * created only then. A second, empty table would admit old tokens and run slots again, and a pool hands out connections in whatever schema
- * the application has left them. Blocks; thread-safe.
+ * Finds or creates the tables for one JDBC URL and user of a {@code DataSource}. Blocks; thread-safe.
+ *
+ * <p>Each table is looked up only once, in the schemas of the first connection, and is created only then. The reason is
+ * that a pool hands out connections in whatever schema the application has left them, and a second, empty table would
+ * accept old tokens and repeat scheduled runs.
  */
 public final class TenantTables {
     private static final Log LOG = Log.of(Tables.class);
@@ -95,7 +97,7 @@ public final class TenantTables {
         return new Table(home);
     }
 
-    /** Returns null if the table exists. Throws if the database does not say that it is missing. */
+    /** Returns the database's "missing table" error, or null if the table exists. Throws any other error. */
     private static @Nullable SQLException whyMissing(Connection connection, String table) throws SQLException {
         try {
             Sql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);

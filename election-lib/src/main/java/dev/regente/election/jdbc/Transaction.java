@@ -8,9 +8,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the application's work in a transaction that begins with a statement of the library, and commits only if it is still that
- * transaction. JDBC does not tell: after a caught error PostgreSQL's {@code commit()} rolls back and returns normally, and after a
- * deadlock or DDL, MySQL goes on in a new transaction.
+ * Runs the application's work in a transaction that begins with a statement of the library, and commits only if that
+ * same transaction is still open. JDBC does not report when a transaction has ended early: after a caught error,
+ * PostgreSQL's {@code commit()} rolls back and returns normally, and after a deadlock or DDL, MySQL continues in a new
+ * transaction.
  */
 public final class Transaction {
     private static final String SAVEPOINT = "SAVEPOINT regente_transaction";
@@ -29,7 +30,7 @@ public final class Transaction {
 
     /** The library's part of a transaction. */
     public interface Claim {
-        /** Does what must precede the transaction, and returns its {@link IdleLimit}; null for none. */
+        /** Runs before the transaction begins. Returns the transaction's {@link IdleLimit}, or null for none. */
         default @Nullable Duration prepare(Connection connection) throws SQLException {
             return null;
         }
@@ -93,7 +94,7 @@ public final class Transaction {
         return dialect != Dialect.POSTGRESQL && dialect != Dialect.SQLITE;
     }
 
-    /** A local setting ends with its transaction, and unlike a query takes no snapshot. */
+    /** Marks the transaction with a local setting, which ends with it and, unlike a query, takes no snapshot. */
     private static BorrowedConnection.Work<Boolean> markWithSetting(Connection connection) throws SQLException {
         execute(connection, "SET LOCAL " + SETTING + " = 'open'");
         return later -> Sql.query(later, "SELECT current_setting(?)", row -> "open".equals(row.getString(1)), SETTING)

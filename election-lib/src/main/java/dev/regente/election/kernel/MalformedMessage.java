@@ -1,6 +1,6 @@
 package dev.regente.election.kernel;
 
-/** Thrown for bytes that are not a message of this protocol. The host drops and counts them, and logs it once a peer. */
+/** Thrown for bytes that are not a valid message. The host drops and counts them, and logs this once per peer. */
 public final class MalformedMessage extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -3,22 +3,27 @@ package dev.regente.election.kernel;
 import java.util.List;
 
 /**
- * Lets a kernel beside the election follow changes of the cluster's members. Called on the event loop, where it must only translate.
+ * Translates changes of the cluster's members into requests for a kernel that runs alongside the election. It is called
+ * on the event loop, so it must not block or have side effects.
  */
 @FunctionalInterface
 public interface MemberChanges {
-    /** For a kernel to which it is all the same who the members are. */
+    /** The implementation for a kernel that does not depend on the members. */
     MemberChanges IGNORED = (members, isFirstDisk) -> List.of();
 
     /**
-     * Returns the requests that tell the kernel of the members from now on. Called after each change, and after the start if the members
-     * are not those of the settings.
+     * Returns the requests that inform the kernel of the new members. Called after each change, and at startup if the
+     * members differ from those in the settings.
      *
-     * @param isFirstDisk whether this node got its vote for the disk that it has, and no other disk had it before
+     * @param isFirstDisk whether this node became a voter with its current disk, and no earlier disk has voted under
+     *     its id
      */
     List<Ask> changed(Roster members, boolean isFirstDisk);
 
-    /** Why these members cannot replace the present ones yet, in words for an operator; empty if they can. Called on the leader. */
+    /**
+     * Returns a message for an operator that says why the members cannot be changed to {@code next} yet, or an empty
+     * string if they can. Called on the leader.
+     */
     default String whyNotYet(Roster next) {
         return "";
     }

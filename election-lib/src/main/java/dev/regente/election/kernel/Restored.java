@@ -10,8 +10,8 @@ import java.util.TreeMap;
  *
  * @param stores by store name, the records in the order of writing; a store that keeps only its last record has at most
  *     one
- * @param copy 0 if these records were never copied, as far as the host knows. Otherwise the random number of the last copy:
- *     restored from a backup, or moved. After a new copy the records may be older than the last vote of this node
+ * @param copy 0 if the host knows of no copy of these records. Otherwise a random number that identifies the last time they were
+ *     restored from a backup or moved. After that, the records may be older than the last vote of this node
  */
 public record Restored(Map<String, List<Value>> stores, long copy) {
 

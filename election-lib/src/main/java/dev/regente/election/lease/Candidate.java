@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number 1 or more; free again when the entry is gone
  * @param identity a random number of its process
- * @param address where it listens for other candidates; null if it does not, or not yet
- * @param heartbeats grows while the candidate lives
- * @param settings what must be equal for all candidates, and the lease; at most 300 characters
+ * @param address where it listens for other candidates; null if it has no open port
+ * @param heartbeats a counter that the candidate increments regularly while it is alive
+ * @param settings the settings that all candidates must share, and the lease, as text; at most 300 characters
  * @param secret the key of the candidates' connections; empty unless the store {@linkplain LeaseStore.Settings#keepsKey keeps it}
  */
 public record Candidate(
@@ -21,12 +21,12 @@ public record Candidate(
         return number == other.number && identity == other.identity;
     }
 
-    /** Returns its lease; zero if its identity does not say. */
+    /** Returns the lease duration that is encoded in the candidate's identity, or zero if none is. */
     public Duration lease() {
         return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
     }
 
-    /** Leaves the secret out. */
+    /** Returns the number and the address. The secret is omitted, because this text appears in logs. */
     @Override
     public String toString() {
         return "n" + number + " at " + address;

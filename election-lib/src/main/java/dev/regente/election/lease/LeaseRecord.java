@@ -5,7 +5,8 @@ import java.security.SecureRandom;
 import java.time.Duration;
 
 /**
- * What a lease store keeps for an election: it is held, free, or its holder is unknown. No two records of an election are equal.
+ * The record that a lease store keeps for one election. It is held by a candidate, free, or held by an unknown process.
+ * Every write produces a record that differs from all earlier ones, which makes compare-and-set safe.
  *
  * @param token the fencing token of the holder, or of the last one
  * @param holder the number of the candidate that holds the record; 0 if it is free or its holder is unknown
@@ -17,8 +18,8 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
     public static final LeaseRecord FIRST = new LeaseRecord(0, 0, 0, 0);
 
     /**
-     * Creates the record that replaces one that may have been deleted under a living leader. At {@code leased}, each candidate waits a
-     * whole lease from its first sight of it.
+     * Creates a record with an unknown holder, to replace one that may have been deleted while its leader was still
+     * running. At the level {@code leased}, each candidate waits a whole lease after it first sees this record.
      *
      * @param highestToken at least the highest token that the lost record ever had
      * @param longestLease at least the lease of its last holder
@@ -32,7 +33,7 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
         return HolderIdentity.of(lease, new SecureRandom().nextLong());
     }
 
-    /** Returns how long others wait for the holder; zero if the record is free or does not say. */
+    /** Returns the holder's lease duration, or zero if the record is free or its identity encodes no duration. */
     public Duration lease() {
         return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
     }

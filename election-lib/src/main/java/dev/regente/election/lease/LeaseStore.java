@@ -7,8 +7,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place that all candidates share, with a record for each election and a list of the candidates: a database, or Kubernetes. Whoever
- * has written itself into a record leads. {@code LeaseStoreContract} in the test kit checks an implementation.
+ * Storage that all candidates share, such as a database or Kubernetes. It holds one record for each election, and a
+ * list of the candidates. The candidate that has written itself into a record is the leader of that election.
+ *
+ * <p>{@code LeaseStoreContract} in the test kit checks an implementation.
  */
 public interface LeaseStore {
     /** Opens the records of a cluster for one node. May block. The store, not the session, owns connections. */
@@ -24,14 +26,17 @@ public interface LeaseStore {
         return Duration.ofSeconds(3);
     }
 
-    /** Returns the time between two renewals of this lease, at most a third of it. The rest is the longest outage that a leader survives. */
+    /**
+     * Returns the time between two renewals of this lease, at most a third of the lease. The remainder of the lease is
+     * the longest outage of the store that a leader survives.
+     */
     default Duration renewalInterval(Duration lease) {
         return lease.dividedBy(3);
     }
 
     /**
-     * Whether a node starts in spite of this failure. It is then a follower until the store answers. By default no failure allows that,
-     * and none does if the store {@linkplain Settings#keepsKey keeps the key}.
+     * Returns whether a node may start despite this failure of the store. The node is then a follower until the store
+     * answers. The default is false. The result is ignored if the store {@linkplain Settings#keepsKey keeps the key}.
      */
     default boolean startsDespite(IOException failure) {
         return false;
@@ -40,7 +45,7 @@ public interface LeaseStore {
     /**
      * How candidates use a store.
      *
-     * @param name follows "the" in messages: {@code database}
+     * @param name what messages call the store, after "the"; for example {@code database}
      * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key of their own
      * @param hasPort whether this node may listen, and connect to the others
      * @param address the {@code host:port} for the others; null if it follows from where this node listens
@@ -96,13 +101,14 @@ public interface LeaseStore {
         }
 
         /**
-         * Receives work that is more urgent than the list of candidates. A session that needs several requests or attempts for one
-         * operation on the list should run it between them. It may call {@link #read} and {@link #compareAndSet}.
+         * Registers lease renewals, which are more urgent than operations on the list of candidates. A session that
+         * needs several requests or attempts for one operation on the list should run the renewals between them. They
+         * may call {@link #read} and {@link #compareAndSet}.
          */
         default void yieldTo(Operations renewals) {}
     }
 
-    /** Calls of a session. */
+    /** A sequence of calls to a session. */
     @FunctionalInterface
     interface Operations {
         /** Makes the calls. */

@@ -22,7 +22,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
     protected static final String LEADER_SILENT = "LEADER-SILENT";
     /** The leader's timer for its next heartbeat. */
     protected static final String HEARTBEAT = "HEARTBEAT";
-    /** There is no lease, so a leadership ends 73 years ahead. */
+    /** There is no lease at this level, so a leadership is given an end 73 years in the future. */
     private static final long NO_END_NANOS = 1L << 61;
 
     /** This node. */

@@ -13,15 +13,16 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The members of a cluster since a leader has changed them (rule R14). Before the first change they are those of the settings.
+ * The members of a cluster, as set by a leader's membership change (rule R14). Before the first change there is no
+ * configuration, and the members come from the settings.
  *
  * @param term the term of the leader that set this configuration
  * @param version grows by one with each change
  * @param members in the order of a ring
- * @param history what came before
+ * @param history the earlier versions and the removed members
  */
 public record Configuration(long term, long version, List<Member> members, History history) {
-    /** The most members. */
+    /** The maximum number of members. */
     public static final int MOST_MEMBERS = 64;
     /** The longest address of a member. */
     public static final int MOST_ADDRESS_CHARS = 300;
@@ -45,7 +46,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
      * One node of the cluster.
      *
      * @param address where it listens for the others
-     * @param identity the disk that may vote under this id from the start, without asking for an earlier one (rule R13); 0 for none
+     * @param identity the identity of the disk that may vote at once, without the checks for a new disk (rule R13); or 0
      */
     public record Member(NodeId id, Role role, int priority, String address, long identity) {
         /** Refuses an address that is too long. */
@@ -61,12 +62,14 @@ public record Configuration(long term, long version, List<Member> members, Histo
         }
     }
 
-    /** Names a configuration. The newest is that of the highest term, then of the highest version. */
+    /** Identifies a configuration. Ids are ordered by term, then by version. */
     public record Id(long term, long version) implements Comparable<Id> {
         /** The configuration of the settings. */
         public static final Id FIRST = new Id(0, 0);
 
-        /** How many changes have led to it. The first one only stores the members of the settings, as version 0. */
+        /**
+         * Returns the number of changes so far. The first change only stores the members of the settings, as version 0.
+         */
         public long changes() {
             return equals(FIRST) ? 0 : version + 1;
         }
@@ -77,7 +80,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
         }
     }
 
-    /** The name of this configuration. */
+    /** Returns the id of this configuration. */
     public Id id() {
         return new Id(term, version);
     }
@@ -112,7 +115,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
         return members.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /** This version or an earlier one; null if it is not known. */
+    /** Returns the history step for this version or an earlier one, or null if it is not known. */
     History.@Nullable Step step(long ofVersion) {
         long back = version - ofVersion;
         List<History.Step> steps = history.steps();
@@ -135,7 +138,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
                 voters.size() == 1 ? voters.iterator().next() : null);
     }
 
-    /** The members as a node sees them. One that does not belong to them any more observes. */
+    /** Returns the roster for the given node. A node that is no longer a member is added as an observer. */
     public Roster roster(NodeId self) {
         List<Member> all = new ArrayList<>(members);
         if (member(self).isEmpty()) {
@@ -193,7 +196,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
         return new Configuration(rec.num("term"), rec.num("version"), members, history);
     }
 
-    /** Without the history, which would fill the lines of a trace. */
+    /** Omits the history, which would make the lines of a trace too long. */
     @Override
     public String toString() {
         return "Configuration[term=" + term + ", version=" + version + ", members=" + members + "]";

@@ -7,9 +7,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Rule R11: how long each step of an election may take. The deadlines are short at first, so that a lost message costs little. An
- * answer or a write that ends after its deadline shows that links or disks are slow, and so do campaigns that keep overtaking each
- * other. Until a leadership has lasted, the deadlines then allow for the slowest links and disks of the guarantee L1.
+ * Adapts the deadlines of an election's steps to slow networks and disks (rule R11).
+ *
+ * <p>The deadlines are short at first, so that a lost message costs little time. They become long when an answer or a
+ * write completes after its deadline, or when campaigns keep overtaking each other. The long deadlines allow for the
+ * slowest links and disks under which an election is guaranteed to finish (L1), and apply until a leadership has been
+ * stable.
  */
 public final class Deadlines {
     /** The field of the kernel's state that holds this part. It is saved unless it is empty, and fingerprints leave it out. */
@@ -57,17 +60,17 @@ public final class Deadlines {
         return campaignNanos() + timeoutNanos;
     }
 
-    /** This round of pre-votes was given up. */
+    /** Records that this round of pre-votes timed out. */
     void missedRound(long round) {
         missedRound = round;
     }
 
-    /** The campaign for this term has missed its deadline; 0 if it had no term yet. */
+    /** Records that the campaign for this term timed out; 0 if it had no term yet. */
     public void missedTerm(long term) {
         missedTerm = Math.max(missedTerm, term);
     }
 
-    /** A voter has answered a pre-vote of this boot. */
+    /** Records a voter's answer to a pre-vote. A late answer switches to the long deadlines. */
     public void answered(NodeId voter, PreCheckAnswer answer) {
         boolean mayBeSecond = answer.yes() && saidNo.remove(voter);
         if (!answer.yes()) {
@@ -76,22 +79,28 @@ public final class Deadlines {
         isSlow |= !mayBeSecond && answer.round() <= missedRound;
     }
 
-    /** A voter has answered a request for its vote in this term, or this node's own vote has become durable. */
+    /**
+     * Records a voter's answer in this term, or that this node's own vote is durable. If that is late, the long
+     * deadlines apply.
+     */
     public void voted(long term) {
         isSlow |= term <= missedTerm;
     }
 
-    /** This voter has not acknowledged a hop of a lap in time. */
+    /** Records that a voter did not acknowledge a ring message in time. */
     public void missedHop(NodeId voter, long hop) {
         missedHops.put(voter, hop);
     }
 
-    /** A voter has acknowledged a hop of a lap. */
+    /** Records the acknowledgement of a ring message. A late one switches to the long deadlines. */
     public void acknowledged(NodeId voter, long hop) {
         isSlow |= hop == missedHops.getOrDefault(voter, 0L);
     }
 
-    /** A rival's campaign for this term has overtaken this node. With steady latencies two nodes can take turns at that for ever. */
+    /**
+     * Records that a rival's campaign has overtaken this node's. With steady latencies, two nodes could otherwise
+     * overtake each other for ever.
+     */
     public void overtaken(long term) {
         overtaken += term > overtakenBy ? 1 : 0;
         overtakenBy = Math.max(overtakenBy, term);

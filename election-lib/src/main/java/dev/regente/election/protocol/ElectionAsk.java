@@ -72,7 +72,7 @@ public sealed interface ElectionAsk extends Ask {
     record TellMembers(NodeId peer) implements ElectionAsk {}
 
     /**
-     * Names the process at the other end of a new connection, before its first message (rule R13).
+     * Identifies the process at the other end of a new connection. Sent before its first message (rule R13).
      *
      * @param number a random number of that process
      */
@@ -88,7 +88,7 @@ public sealed interface ElectionAsk extends Ask {
      */
     record DiskProblem(String reason) implements ElectionAsk {}
 
-    /** Says, before the first message, that this node has begun a new cluster from a backup (rule R15). */
+    /** Reports that this node has started a new cluster from a backup (rule R15). Sent before the first message. */
     record NewCluster() implements ElectionAsk {}
 
     /** Ends this node's part in the election, and releases its leadership. No further event follows. */

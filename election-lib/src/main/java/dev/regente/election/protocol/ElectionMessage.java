@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One message of the election. The header names the disk and the boot of the sender, so that messages of an earlier boot, or of
- * another disk under the same id, are recognised (rule R13).
+ * One message of the election. The header identifies the sender's disk and its boot (how often it has started), so that
+ * messages from before a restart, or from another disk under the same node id, are recognised (rule R13).
  *
  * @param identity the random number of the sender's data directory
  * @param boot how many times the sender had started; starts at 1
@@ -30,7 +30,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** The content, without the name of a configuration. */
+    /** Returns the content without the {@link Marked} wrapper. */
     public Body body() {
         return content instanceof Marked marked ? marked.body() : content;
     }
@@ -111,7 +111,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * @param knownDisk the identity under which the sender knows the receiver; 0 if there is none, or the sender does not say
      */
     public record NewMembers(Configuration members, long knownDisk) implements Body {
-        /** Returns what release 0.3 understands of it. */
+        /** Returns this message without the fields that release 0.3 does not know. */
         public NewMembers withoutHistory() {
             return new NewMembers(members.with(History.NONE), 0);
         }
@@ -267,7 +267,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Identifies a lap, a message that goes round the ring. Each initiator numbers its own laps. */
+    /** Identifies a lap: one trip of a message round the ring. Each initiator numbers its own laps. */
     public record LapId(NodeId initiator, int boot, long seq) {}
 
     /**
@@ -392,14 +392,19 @@ public record ElectionMessage(long identity, int boot, Body content) {
      */
     public record ReplaceAccepted(long toIdentity, int toBoot, long promisedTerm, long leaseNanos) implements Body {}
 
-    /** Refuses a new disk. With the reason {@link #RETURNED} also sent unasked. */
+    /** Refuses a {@link ReplaceRequest}. With the reason {@link #RETURNED}, it is also sent without a request. */
     public record ReplaceRefused(int toBoot, String reason) implements Body {
-        /** The receiver has forgotten a vote or a boot: its disk was taken back to an older copy, and must not vote. */
+        /**
+         * The reason for a receiver that has forgotten a vote or a boot: its disk was restored from an older copy, and
+         * must not vote.
+         */
         public static final String RETURNED = "the disk returned from an older copy";
 
         private static final String SUPERSEDED = "another process has used boot ";
 
-        /** Tells a process that another one has spoken for its disk, with boot numbers up to {@code usedBoot}. */
+        /**
+         * Tells a process that another process has used a copy of its disk, with boot numbers up to {@code usedBoot}.
+         */
         public static ReplaceRefused superseded(int toBoot, int usedBoot) {
             return new ReplaceRefused(toBoot, SUPERSEDED + usedBoot);
         }
@@ -425,7 +430,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record Heir(NodeId node, int boot, long term) {}
 
     /**
-     * The sender's lead in this term is over for good.
+     * Announces that the sender has permanently given up its leadership in this term.
      *
      * @param heir the successor, or null if any node may campaign
      */

@@ -29,8 +29,8 @@ public sealed interface ElectionNotice extends Notice {
     record Elected(long token) implements ElectionNotice {}
 
     /**
-     * This node may call itself leader until this moment of its own clock, unless that is extended. Published with each
-     * acknowledged round; a moment in the past ends the right at once.
+     * This node is the leader until this time on its own clock, unless the lease is extended. Published after each
+     * acknowledged round of heartbeats. A time in the past ends the leadership at once.
      */
     record LeadUntil(long token, long untilNanos) implements ElectionNotice {}
 
@@ -72,11 +72,14 @@ public sealed interface ElectionNotice extends Notice {
     /** The replacement of a lost disk has ended: it is durable, or was refused. */
     record ReplaceEnded(boolean done, String reason) implements ElectionNotice {}
 
-    /** The disk of a peer returned from an older copy, or may have. The peer has no vote until all other voters have answered it. */
+    /**
+     * The disk of a peer was, or may have been, restored from an older copy. The peer cannot vote until all other
+     * voters have answered it.
+     */
     record DiskReturned(NodeId peer) implements ElectionNotice {}
 
     /**
-     * This node has other members from now on. It may not be one of them any more.
+     * The members of the cluster have changed. This node may no longer be one of them.
      *
      * @param isFirstDisk whether this node votes with the disk that it had when it joined
      */
@@ -85,7 +88,7 @@ public sealed interface ElectionNotice extends Notice {
     /**
      * A change of the members was begun or refused.
      *
-     * @param refused why not; empty if it was begun
+     * @param refused the reason for the refusal; empty if the change has begun
      */
     record ChangeEnded(String refused) implements ElectionNotice {}
 

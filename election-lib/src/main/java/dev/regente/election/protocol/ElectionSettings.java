@@ -6,15 +6,16 @@ import dev.regente.election.kernel.Roster;
 /**
  * The settings of one node for an election.
  *
- * @param self this node; in the roster
+ * @param self this node, which must be in the roster
  * @param roster the members of the cluster; equal on all nodes
  * @param safety the safety level; equal on all nodes
- * @param preemption what a node of higher rank does about a leader of lower rank
- * @param drains whether the application wants to be asked ({@link ElectionNotice.HandOffWanted}) before the leadership is transferred
- * @param keepsNothing whether this node has no disk. Its identity is then negative, and only then: so it can replace earlier
- *     processes of its own, but never a disk
- * @param staggers whether this node leaves better ones the first try after the loss of a leader ({@link Stagger}), leaves out
- *     needless requests, and does not await a slow lap. Nodes may differ in this; without it, a node sends the messages of release 0.5
+ * @param preemption whether a higher-ranked node takes over from a lower-ranked leader
+ * @param drains whether the application is asked ({@link ElectionNotice.HandOffWanted}) before a leadership transfer
+ * @param keepsNothing whether this node has no disk. Exactly these nodes have negative identities, so such a node can
+ *     replace its own earlier processes, but never a node with a disk
+ * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first
+ *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow lap of the ring. Nodes may differ in
+ *     this. If false, the node sends the same messages as release 0.5
  */
 public record ElectionSettings(
         NodeId self,
@@ -143,14 +144,18 @@ public record ElectionSettings(
     }
 
     /**
-     * How long after the Q-th newest acknowledged send stamp (Q: quorum) this node may call itself leader: the lease of R4, or at
-     * the other levels, where the answer is advisory, the timeout of rule R7.
+     * Returns how long this node may consider itself the leader after sending a heartbeat that a majority has
+     * acknowledged. At the level {@code leased} this is the lease (rule R4). At the other levels, where leadership is
+     * only advisory, it is the timeout (rule R7).
      */
     public long leadNanos() {
         return leased() ? times.ownLeaseNanos() : times.timeoutNanos;
     }
 
-    /** The length of a voter's barrier: the lease, or 0 if there are no leases. */
+    /**
+     * Returns how long a voter refuses to support other nodes after acknowledging a leader (its barrier): the lease, or
+     * 0 without leases.
+     */
     public long barrierNanos() {
         return leased() ? times.leaseNanos : 0;
     }

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Two configurations whose histories no cluster with intact disks can produce together (rule R15).
+ * A divergence between two membership histories, which can only arise if a disk was lost or restored (rule R15).
  *
- * @param soleVoter the only voter of the last version that both share: its disk has forgotten one of the branches. Null if that version
- *     had several voters, or is not known
+ * @param soleVoter the only voter of the last common version, whose disk must have forgotten one of the branches; null
+ *     if that version had several voters or is not known
  */
 public record Fork(@Nullable NodeId soleVoter) {
 

@@ -8,17 +8,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came before a {@link Configuration}. It may be incomplete: it is bounded, and release 0.3 neither keeps nor forwards it.
+ * The earlier versions of a {@link Configuration}. The history may be incomplete, because its size is limited and
+ * release 0.3 neither stores nor forwards it.
  *
  * @param steps the versions before the present one, the oldest first
- * @param removed the numbers that were members and are none now, the last one removed last
+ * @param removed the ids of former members, in the order of their removal
  */
 public record History(List<Step> steps, List<NodeId> removed) {
-    /** The most steps that are kept. */
+    /** The maximum number of steps that are kept. */
     public static final int MOST_STEPS = 32;
-    /** The most removed numbers that are kept. */
+    /** The maximum number of removed ids that are kept. */
     public static final int MOST_REMOVED = 64;
-    /** Nothing is known. */
+    /** The empty history. */
     public static final History NONE = new History(List.of(), List.of());
 
     /**
@@ -43,7 +44,7 @@ public record History(List<Step> steps, List<NodeId> removed) {
      * Returns the history of the next version.
      *
      * @param present the version that is replaced
-     * @param earlier numbers that are or were members
+     * @param earlier the ids that are or were members
      * @param next the members of the next version
      */
     History then(Step present, Collection<NodeId> earlier, Collection<NodeId> next) {

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * This node, for all parts of its election kernel: its identity, settings and connections, and access to its host. Methods that
- * use the host work only during an event.
+ * The context that all parts of an election kernel share: this node's identity, settings and connections, and access to
+ * its host. Methods that use the host work only during an event.
  */
 public final class LocalNode {
     private final ElectionSettings settings;
@@ -24,7 +24,7 @@ public final class LocalNode {
     private List<NodeId> others;
     private List<NodeId> otherVoters;
     private int quorum;
-    /** The configuration that is durable here, which each message names (rule R14). */
+    /** The id of the configuration that is on this node's disk. Each message carries it (rule R14). */
     private Configuration.Id stored = Configuration.Id.FIRST;
 
     private final Set<NodeId> connectedPeers = new TreeSet<>();
@@ -87,7 +87,7 @@ public final class LocalNode {
         findOthers();
     }
 
-    /** Names this configuration in all messages from now on, because it is durable. */
+    /** Records that this configuration is durable, so that all further messages carry its id. */
     public void setStored(Configuration.Id configuration) {
         stored = configuration;
     }

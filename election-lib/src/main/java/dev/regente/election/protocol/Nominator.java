@@ -79,7 +79,9 @@ public interface Nominator {
             return node().connectedPeers().contains(peer);
         }
 
-        /** How much longer this voter supports nobody, because it has started without a disk (rule R5). */
+        /**
+         * Returns how much longer this voter must refuse all candidates, because it started without a disk (rule R5).
+         */
         default long waitAfterStartNanos() {
             return 0;
         }

@@ -6,7 +6,10 @@ import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.Nominator.Confirmation;
 import java.util.TreeSet;
 
-/** Rule R9: before a campaign, a node asks the voters whether they would vote for it. A majority must say yes. */
+/**
+ * One node's pre-vote: before a campaign, it asks the voters whether they would vote for it, and a majority must agree
+ * (rule R9).
+ */
 public final class PreVoteRound {
     private final Confirmation confirmation;
     private final LocalNode node;

@@ -1,11 +1,11 @@
 package dev.regente.election.protocol;
 
 /**
- * What a node of higher rank does about a leader of lower rank.
+ * Decides whether a higher-ranked node takes over from a lower-ranked leader.
  *
  * @param kind the policy
- * @param holdDownNanos for {@link Kind#AFTER_STABLE}: how long it must have followed, well connected, before it asks for the
- *     lead; otherwise 0
+ * @param holdDownNanos for {@link Kind#AFTER_STABLE}, how long the node must have been a well-connected follower before
+ *     it asks for the leadership; otherwise 0
  */
 public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     /** The longest hold-down: {@link Rule#DAMPED_RETURN} multiplies it, and the product must not overflow. */

@@ -4,8 +4,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 
 /**
- * The row of a lease store: a place outside the cluster, such as a database, that changes a row only if it is still the expected one.
- * No two rows of an election are equal: a process gives each row that it writes a version of its own.
+ * An election's row in a lease store, such as a database, which changes it only by compare-and-set. No two rows of an
+ * election are equal, because a process gives each row that it writes a new version.
  *
  * @param term the token of the holder, or of the last one
  * @param holder the node that holds the row, or null if it is free or its holder is unknown

@@ -32,7 +32,7 @@ public enum Rule {
     ONE_LEAD_TERM(3),
     /** R4: the lease counts from the send stamp of the heartbeat, not from the arrival of the answer. */
     LEASE_FROM_SEND(4),
-    /** R4: the lease counts from the Q-th newest acknowledged send stamp (Q is the quorum), not from the newest. */
+    /** R4: the lease counts from the newest heartbeat that a majority has acknowledged, not just a single voter. */
     QTH_NEWEST_STAMP(4),
     /** R4: the leader's lease is shorter than the barriers, by the drift of the clocks and by the margin. */
     DRIFT_OFF_THE_LEASE(4),
@@ -64,15 +64,17 @@ public enum Rule {
     KNOWN_IDENTITY(13),
     /** R13: a node without a record does not vote until it is known that no earlier disk has voted under its id. */
     MUTE_WHEN_NEW(13),
-    /** R13: a node whose disk returned from a copy does not vote until all other voters have said how they voted. */
+    /**
+     * R13: a node whose disk was restored from a copy does not vote until all other voters have reported their votes.
+     */
     MUTE_WHEN_RETURNED(13),
-    /** R13: a node that knows a newer vote of a peer than the peer itself counts no vote of it, and tells it. */
+    /** R13: a node that notices that a peer has forgotten a vote stops counting that peer's votes, and tells it. */
     PEERS_REMEMBER(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
     /** R14: before a change, a majority has stored the present members, and acknowledged the leader with them in its own term. */
     MEMBERS_STORED_BEFORE_CHANGE(14),
-    /** R14: a new leader gives the members its own term. */
+    /** R14: a new leader stamps the configuration with its own term. */
     MEMBERS_TAKE_TERM(14),
     /** R14: a voter gives no vote to a candidate that has older members. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),

@@ -5,12 +5,12 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Lets the followers of a lost leader begin their nominations in the order of their rank. Each nomination asks all voters, so a
- * failover in which all begin together costs a quadratic number of messages. Usually the best node has won before the next one's
- * turn comes.
+ * Staggers the nominations after the loss of a leader, so that the followers start in the order of their rank. Each
+ * nomination asks all voters, so a failover in which all start together costs a quadratic number of messages. Usually
+ * the highest-ranked node has won before the next one's turn comes.
  *
- * <p>A node that waits answers and votes as usual, and begins at once if another node asks it to campaign. It waits only once for each
- * lost leader, and for a bounded time, so better nodes that cannot win delay it but never stop it.
+ * <p>A waiting node answers and votes as usual, and starts at once if another node asks it to campaign. It waits only
+ * once for each lost leader, and for a bounded time, so higher-ranked nodes that cannot win delay it but never stop it.
  */
 public final class Stagger {
     /** The timer that ends the wait. */
@@ -73,7 +73,9 @@ public final class Stagger {
         return turns * node.settings().timeoutNanos() / TURNS_PER_TIMEOUT;
     }
 
-    /** Leaves the first better node that sends a pre-vote the time to win. Later pre-votes do not prolong the wait. */
+    /**
+     * Gives the first higher-ranked node that sends a pre-vote time to win. Later pre-votes do not prolong the wait.
+     */
     public void preVoteReceived(NodeId from, ElectionMessage.PreCheck preVote) {
         boolean isProbe = preVote.round() < 0;
         if (!applies() || isProbe || !isBetter(from)) {

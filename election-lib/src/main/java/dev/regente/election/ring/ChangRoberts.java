@@ -57,11 +57,11 @@ public final class ChangRoberts extends ClassicRing {
                 forward(message, List.of());
             }
         } else if (message.kind() == Kind.ELECTION) {
-            election(message, id);
+            handleElection(message, id);
         }
     }
 
-    private void election(RingMessage message, NodeId id) {
+    private void handleElection(RingMessage message, NodeId id) {
         if (id.equals(self)) {
             participant = false;
             acceptLeader(self);

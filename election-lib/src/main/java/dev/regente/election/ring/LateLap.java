@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Limits how long an initiator waits for its lap. A lap takes a link's latency for each node and a deadline for each silent one, but the
- * bound of L1 does not grow with the ring. The direct answers arrive within a timeout in a ring of any size, so after each timeout the
- * initiator checks whether it is its turn to campaign without the lap.
+ * Limits how long a node waits for its lap to return. A lap takes one link latency for each node and one deadline for
+ * each silent node, but the guaranteed election time (L1) must not grow with the ring. Direct answers to the pre-vote
+ * arrive within one timeout in a ring of any size. So after each timeout, the node checks whether it is its turn to
+ * campaign without the lap.
  *
- * <p>Turns are a timeout apart, which is enough for a better node's write and its request for votes.
+ * <p>Turns are one timeout apart, which is enough for a higher-ranked node to store its own vote and request the
+ * others.
  */
 final class LateLap {
     /** The timer of the next check. */
@@ -29,7 +31,10 @@ final class LateLap {
 
     /** Whether this node has campaigned without its lap since there was a leader. */
     private boolean hadTurn;
-    /** The better nodes that have sent a pre-vote, which ineligible ones do not; after a turn, those that have asked for votes since. */
+    /**
+     * The higher-ranked nodes that compete with this one. Before this node's turn, they are those that sent a pre-vote,
+     * which ineligible nodes do not. After its turn, they are those that have requested votes since.
+     */
     private final TreeSet<NodeId> rivals = new TreeSet<>();
     /** The turn that the timer begins, from 1; 0 while no lap is awaited. */
     private int turn;
@@ -77,7 +82,10 @@ final class LateLap {
         }
     }
 
-    /** This node campaigns. The better ones have not used their turns, so it does not wait for them again unless they campaign too. */
+    /**
+     * Records that this node campaigns. Higher-ranked nodes have missed their turns, so it waits for them again only if
+     * they campaign too.
+     */
     void takeTurn() {
         hadTurn = true;
         rivals.clear();
@@ -95,12 +103,17 @@ final class LateLap {
         rivals.clear();
     }
 
-    /** Whether this node has voted for another one since it sent its lap. A campaign of its own would overtake that one. */
+    /**
+     * Whether this node has voted for another candidate since it sent its lap. Campaigning now would disrupt that
+     * candidate.
+     */
     boolean hasVotedSince() {
         return turn > 0 && confirmation.ownPreVoteAnswer().promisedTerm() > promisedTerm;
     }
 
-    /** Whether the rivals have had their turns. One that has only sent a pre-vote, and does not answer, gets none. */
+    /**
+     * Whether all rivals have had their turns. A rival that sent a pre-vote but does not answer this node gets no turn.
+     */
     boolean isOwnTurn(Set<NodeId> answeredBy) {
         long ahead = hadTurn
                 ? rivals.size()

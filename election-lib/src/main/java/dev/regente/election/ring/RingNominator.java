@@ -183,7 +183,7 @@ public final class RingNominator implements Nominator {
     private void nominate(NodeId best) {
         long highest = lapResult.highestPromise();
         confirmation.observeTerm(highest);
-        long within = limited(lapResult.longestBarrier() + node.deadlines().nomineeNanos());
+        long within = clampWait(lapResult.longestBarrier() + node.deadlines().nomineeNanos());
         boolean own = best.equals(node.self());
         if (own) {
             enterPhase(Phase.STANDING);
@@ -196,7 +196,7 @@ public final class RingNominator implements Nominator {
         }
     }
 
-    private long limited(long nanos) {
+    private long clampWait(long nanos) {
         return Math.max(1, Math.min(nanos, 4 * timeoutNanos() + node.settings().barrierNanos()));
     }
 
@@ -206,7 +206,7 @@ public final class RingNominator implements Nominator {
         node.startTimer(COORDINATOR, withinNanos);
     }
 
-    /** Leaves the candidate for which this node has voted the time to win. */
+    /** Gives the candidate for which this node has voted time to win. */
     private void waitForCandidate() {
         waitFor(null, node.deadlines().nomineeNanos());
     }
@@ -305,7 +305,7 @@ public final class RingNominator implements Nominator {
             } else {
                 explainIgnored(lap, "not-its-newest");
             }
-        } else if (node.roster().votes(initiator) && seenLaps.isNew(lap)) {
+        } else if (node.roster().votes(initiator) && seenLaps.recordIfNew(lap)) {
             if (lap instanceof Nominate nominate) {
                 handleNominate(nominate);
             } else if (lap instanceof Nominated nominated && node.roster().votes(nominated.nominee())) {
@@ -345,7 +345,7 @@ public final class RingNominator implements Nominator {
                 && !failedNominees.contains(lap.nominee())) {
             // of two nominees the lower one gives way, unless it has won already
             confirmation.withdraw();
-            waitFor(lap.nominee(), limited(lap.withinNanos()));
+            waitFor(lap.nominee(), clampWait(lap.withinNanos()));
         }
     }
 

@@ -17,8 +17,8 @@ final class SeenLaps {
 
     private record Seen(int boot, long seq, boolean nominated) {}
 
-    /** Whether a lap is new, and neither a repetition nor another branch of one that was seen. */
-    boolean isNew(Lap lap) {
+    /** Records a lap and returns true, unless it is a repetition or another branch of a lap that was already seen. */
+    boolean recordIfNew(Lap lap) {
         Seen news = new Seen(lap.id().boot(), lap.id().seq(), lap instanceof Nominated);
         Seen before = newest.get(lap.id().initiator());
         if (before != null && ORDER.compare(before, news) >= 0) {

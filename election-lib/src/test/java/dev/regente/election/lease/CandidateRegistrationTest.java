@@ -61,7 +61,7 @@ class CandidateRegistrationTest {
         long identity = LeaseRecord.newIdentity(Duration.ofHours(1));
         CandidateRegistration.join(store, "shop", 1, "", false);
         CandidateRegistration second = CandidateRegistration.join(store, "shop", identity, "", false);
-        second.holdsLease();
+        second.recordLeaseRenewal();
         Candidate other = new Candidate(2, 5, null, 0, "", store.entries.get(1).secret());
         store.before(call, () -> store.entries.put(2, other));
         renew(second);

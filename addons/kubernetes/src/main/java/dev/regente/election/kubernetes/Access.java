@@ -10,10 +10,10 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * How this process reaches an API server.
+ * The address, credentials and proxy with which this process connects to a Kubernetes API server.
  *
- * @param server its URL, without a slash at the end
- * @param namespace that of the pod or the context
+ * @param server the server's URL, without a slash at the end
+ * @param namespace the namespace of the pod, or of the kubeconfig's context
  */
 record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens tokens) {
     private static final int MAX_FILE_BYTES = 4 << 20;

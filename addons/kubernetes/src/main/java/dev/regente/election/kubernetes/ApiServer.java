@@ -17,12 +17,12 @@ import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to an API server, and handles what any request can meet: an expired token, throttling and silence. It uses no
+ * Sends HTTP requests to a Kubernetes API server, and handles expired tokens, throttling and timeouts. It uses no
  * thread pool, so a busy application cannot delay a renewal. Thread-safe.
  */
 final class ApiServer {
     private static final int MAX_ANSWER_BYTES = 4 << 20;
-    private static final int MOST_PAUSE_SECONDS = 10;
+    private static final int MAX_PAUSE_SECONDS = 10;
     private static final int TOO_MANY_REQUESTS = 429;
 
     /** An answer; its body is a missing node unless it is JSON. */
@@ -38,9 +38,12 @@ final class ApiServer {
         this.access = access;
     }
 
-    /** Returns any answer but 401 and 429. The JDK may send a request twice if a connection breaks, so each write has a condition. */
+    /**
+     * Sends a request and returns the answer; throws for 401 and 429. The JDK may send a request twice if a connection
+     * breaks, so every write must be conditional.
+     */
     Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
-        // no pause is longer than the wait for an answer, which the caller has fitted to its lease
+        // Never pause for longer than the request timeout, which the caller has derived from its lease.
         long now = System.nanoTime();
         if (resumeNanos - now > 0 && now - throttledNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
             throw throttled();
@@ -77,18 +80,18 @@ final class ApiServer {
             return transfer.await(timeoutMillis, SocketTimeoutException::new);
         } catch (IOException e) {
             transfer.cancel(true);
-            // in the background, because it waits for a read that is under way
+            // Disconnect in the background, because that call blocks while a read is in progress.
             var unused = Background.start("disconnect", Executors.callable(http::disconnect));
             throw OutageException.unlessRefusedByTls(
                     e instanceof SocketTimeoutException
                             ? "timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms"
-                            : "no connection to " + access.server() + through() + ": " + e
+                            : "no connection to " + access.server() + describeProxy() + ": " + e
                                     + access.tls().problem(),
                     e);
         }
     }
 
-    private String through() {
+    private String describeProxy() {
         return access.proxy().address() instanceof InetSocketAddress proxy
                 ? " through the proxy " + proxy.getHostString() + ":" + proxy.getPort()
                 : "";
@@ -102,10 +105,10 @@ final class ApiServer {
                 out.write(body.toString().getBytes(UTF_8));
             }
         }
-        requireCaller(http);
+        abortIfCancelled(http);
         int status = http.getResponseCode();
         if (status == TOO_MANY_REQUESTS) {
-            long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MOST_PAUSE_SECONDS));
+            long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MAX_PAUSE_SECONDS));
             throttledNanos = System.nanoTime();
             resumeNanos = throttledNanos + TimeUnit.SECONDS.toNanos(seconds);
         }
@@ -114,14 +117,14 @@ final class ApiServer {
             byte[] part = new byte[4096];
             for (int size; in != null && answer.size() < MAX_ANSWER_BYTES && (size = in.read(part)) >= 0; ) {
                 answer.write(part, 0, size);
-                requireCaller(http);
+                abortIfCancelled(http);
             }
         }
         return new Answer(status, Leases.parse(answer.toByteArray()));
     }
 
     /** Ends a transfer for which nobody waits any more. */
-    private static void requireCaller(HttpURLConnection http) throws IOException {
+    private static void abortIfCancelled(HttpURLConnection http) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             http.disconnect();
             throw new SocketTimeoutException();
@@ -130,7 +133,7 @@ final class ApiServer {
 
     private HttpURLConnection prepare(String method, String path, String token, int timeoutMillis) throws IOException {
         if (!token.chars().allMatch(each -> each > ' ' && each <= '~')) {
-            // the JDK would quote it
+            // The JDK would reject the token too, but would quote it in its message.
             throw new IOException("the token contains a space, a line break or a character that is not ASCII");
         }
         HttpURLConnection http =

@@ -14,9 +14,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The Lease that all elections of a cluster share. It lists the candidates, and has the highest token and the longest lease, which must
- * outlive the Lease of an election. If it is deleted itself, the next heartbeat of each candidate restores what that one has seen. Used by
- * one thread at a time.
+ * The Lease object that all elections of a cluster share. It lists the candidates, and stores the highest token and the
+ * longest lease duration, so that both survive the deletion of an election's Lease. If this object is deleted, each
+ * candidate restores what it has seen with its next heartbeat. Used by one thread at a time.
  */
 final class ClusterState {
     private static final String STATE = "state";
@@ -24,11 +24,11 @@ final class ClusterState {
 
     private final Leases leases;
     private final String name;
-    /** The most that this process has seen or wanted to write. */
+    /** The highest token that this process has seen or tried to write. */
     private long highestToken;
 
     private long longestMillis;
-    /** What the object had when it was last read or written. */
+    /** The highest token in the Lease when it was last read or written. */
     private long storedToken;
 
     private long storedMillis;
@@ -52,10 +52,11 @@ final class ClusterState {
     }
 
     /**
-     * Stores the token and the lease of a record <em>before</em> that is written: it may be deleted in the next moment. Fails if that has
-     * used up too much of the record's lease; the next attempt has a new lease, and nothing to store.
+     * Stores the token and the lease duration of a record <em>before</em> the record is written, because its Lease may
+     * be deleted at any moment. Fails if this used up too much of the record's lease. The next attempt then starts a
+     * new lease, and has nothing left to store.
      */
-    void cover(LeaseRecord next) throws IOException {
+    void reserve(LeaseRecord next) throws IOException {
         observe(next.token(), next.lease());
         if (next.token() > storedToken || next.lease().toMillis() > storedMillis) {
             long began = System.nanoTime();
@@ -68,13 +69,13 @@ final class ClusterState {
         }
     }
 
-    /** Returns a record that covers all that were written before this call. */
+    /** Returns a record with an unknown holder, whose token and lease are at least those of all earlier records. */
     LeaseRecord unknownRecord() throws IOException {
         refresh();
         return LeaseRecord.unknown(highestToken, Duration.ofMillis(longestMillis));
     }
 
-    /** Reads the object, and raises it to what this process has seen. */
+    /** Reads the Lease, and updates it if this process has seen a higher token or a longer lease. */
     void refresh() throws IOException {
         update(listed -> true);
     }
@@ -84,7 +85,9 @@ final class ClusterState {
         return candidates;
     }
 
-    /** Changes the candidates by their numbers, atomically. The function may be called again; returns its last result. */
+    /**
+     * Atomically changes the map of candidates. The function is called again after a conflict; returns its last result.
+     */
     boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
             renewals.run();

@@ -36,7 +36,7 @@ final class ExecPlugin implements Access.Tokens {
     private @Nullable Background<String> running;
 
     /**
-     * @param directory that of the kubeconfig
+     * @param directory the directory of the kubeconfig
      * @param cluster describes the cluster to a plugin with {@code provideClusterInfo}
      */
     ExecPlugin(JsonNode exec, Path directory, Callable<JsonNode> cluster, InstantSource clock) {
@@ -91,14 +91,17 @@ final class ExecPlugin implements Access.Tokens {
         }
     }
 
-    /** Stores the token and ends the run in one step, or a request that needs a newer token could join this run and get the same one. */
+    /**
+     * Stores the token and ends the run atomically. Otherwise a request that needs a newer token could join this run
+     * and get the same token again.
+     */
     private synchronized void finishRun(@Nullable JsonNode credential) {
         running = null;
         if (credential != null) {
             token = credential.path("token").asText();
             expiry = expiryIn(credential);
         }
-        // also after a failure, and if the plugin has answered from its own cache
+        // Schedule the next run also after a failure, and if the plugin has answered from its own cache.
         Instant now = clock.instant();
         nextRun = now.plus(Duration.ofSeconds((expiry.getEpochSecond() - now.getEpochSecond()) / 2));
     }

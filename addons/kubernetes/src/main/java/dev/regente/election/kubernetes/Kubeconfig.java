@@ -20,7 +20,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** Reads the current context of kubeconfig files. As in {@code kubectl}, the first file that has a name decides. */
+/** Reads the current context of kubeconfig files. As in {@code kubectl}, the first file that defines a name wins. */
 final class Kubeconfig {
     /** Settings that would change whom this process trusts or acts as, so they must not be ignored. */
     private static final List<String> UNSUPPORTED =
@@ -70,7 +70,7 @@ final class Kubeconfig {
                     .load(new ByteArrayInputStream(Access.read(path)));
             return values == null ? Leases.JSON.createObjectNode() : Leases.JSON.valueToTree(values);
         } catch (YAMLException | IllegalArgumentException e) {
-            // without the cause, which quotes the line
+            // The cause is omitted, because it quotes the line, which may contain a secret.
             throw new IOException(path.getFileName() + " is not YAML"
                     + (e instanceof MarkedYAMLException marked && marked.getProblemMark() != null
                             ? " in line " + (marked.getProblemMark().getLine() + 1)
@@ -109,14 +109,15 @@ final class Kubeconfig {
         for (Part file : files) {
             for (JsonNode entry : file.values().path(kind + "s")) {
                 if (entry.path("name").asText().equals(name)) {
-                    return checked(new Part(entry.path(kind), file.directory()), "the " + kind + " '" + name + "'");
+                    return requireSupported(
+                            new Part(entry.path(kind), file.directory()), "the " + kind + " '" + name + "'");
                 }
             }
         }
         throw new IOException("it has no " + kind + " '" + name + "'");
     }
 
-    private static Part checked(Part part, String what) throws IOException {
+    private static Part requireSupported(Part part, String what) throws IOException {
         for (String key : UNSUPPORTED) {
             boolean isSet = part.values().path(key).isObject()
                     || !(part.text(key).isEmpty() || part.text(key).equals("false"));

@@ -145,7 +145,7 @@ public final class KubernetesLeases implements LeaseStore {
         return DEFAULT_LEASE;
     }
 
-    /** Returns 2 s for the default lease, and as much more for a longer one. */
+    /** Returns 2 s for the default lease, proportionally more for a longer one, and at most a third of the lease. */
     @Override
     public Duration renewalInterval(Duration lease) {
         Duration scaled = lease.dividedBy(DEFAULT_LEASE.toSeconds()).multipliedBy(DEFAULT_RENEWAL.toSeconds());
@@ -157,7 +157,7 @@ public final class KubernetesLeases implements LeaseStore {
         return startsInOutage && failure instanceof OutageException;
     }
 
-    /** In a pod, that is the name of the pod. */
+    /** Returns the host name, which in a pod is the name of the pod. */
     private static String hostName() {
         String name = System.getenv("HOSTNAME");
         try {

@@ -11,7 +11,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** One version of a Lease object. A change makes a copy, which keeps the uid, the version, and all that others have added. */
+/**
+ * One version of a Kubernetes Lease object. A change makes a copy, which keeps the uid, the resource version, and all
+ * fields that other programs have added.
+ */
 record Lease(ObjectNode json) {
     private static final String PREFIX = "regente.dev/";
     /** The API server demands exactly six decimals. */

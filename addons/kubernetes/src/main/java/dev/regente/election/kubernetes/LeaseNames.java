@@ -7,7 +7,10 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 
-/** The names of the Leases of a cluster. They are stored, so they never change; different objects never share one. */
+/**
+ * Derives the names of a cluster's Leases. The names are stored in Kubernetes, so the scheme must never change.
+ * Different inputs never get the same name.
+ */
 record LeaseNames(String cluster) {
     /** What the library calls the only election of a node. */
     static final String SINGLE_ELECTION = "election";
@@ -28,7 +31,10 @@ record LeaseNames(String cluster) {
         return part(cluster) + ".slots" + copy + "." + part(job);
     }
 
-    /** Keeps a name that Kubernetes allows and that has no dot. Any other gets a hash after two hyphens, which a kept one never has. */
+    /**
+     * Returns a name unchanged if Kubernetes allows it and it has no dot or double hyphen. Any other name is simplified
+     * and gets two hyphens and a hash, so it cannot collide with an unchanged one.
+     */
     private static String part(String name) {
         if (name.length() <= MAX_PART && name.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
             return name;

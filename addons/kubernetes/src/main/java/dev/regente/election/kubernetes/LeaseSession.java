@@ -11,10 +11,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the record of each election in an annotation of its Lease, and the candidates in the {@link ClusterState}.
+ * A lease store session on Kubernetes. It keeps the record of each election in an annotation of that election's Lease,
+ * and the candidates in the {@link ClusterState}.
  *
- * <p>A record counts only in the object that it was written to, and only while the Lease names its holder. So a Lease that is new, restored
- * from a copy or cleared by an operator gets a record whose holder is unknown, and one that another elector has taken is left alone.
+ * <p>A record is valid only in the object that it was written to, and only while the Lease names its holder. So a Lease
+ * that is new, restored from a backup or cleared by an operator gets a record with an unknown holder, and a Lease that
+ * another elector has taken is left alone.
  */
 final class LeaseSession implements LeaseStore.Session {
     private static final String RECORD = "record";
@@ -56,12 +58,13 @@ final class LeaseSession implements LeaseStore.Session {
             if (attempt == Leases.ATTEMPTS) {
                 throw leases.conflicts(present.lease().name());
             }
-            state.cover(next);
+            state.reserve(next);
             Version written = write(election, present.lease(), next, next.token() != expected.token());
             if (written != null) {
                 return next;
             }
-            // a new label is a conflict too
+            // Any change of the object causes a conflict, even a new label, so the record may still be the expected
+            // one.
             present = load(election);
         }
         return present.record();
@@ -72,7 +75,8 @@ final class LeaseSession implements LeaseStore.Session {
         String name = names.election(election);
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
             Lease lease = leases.get(name);
-            // created empty: only a read of the state after the sight of this uid covers all writes to its predecessor
+            // Create the Lease empty. The cluster state must be read after the new uid was seen, because only then does
+            // it include all writes to the deleted Lease.
             lease = lease.exists() ? lease : leases.write(lease);
             Version version = lease == null ? null : interpret(election, lease);
             if (version != null) {
@@ -166,7 +170,10 @@ final class LeaseSession implements LeaseStore.Session {
         return hasJoined;
     }
 
-    /** The holder is missing from the list until its next heartbeat, if the state was deleted. */
+    /**
+     * Whether the candidate would take the leader's number. If the cluster state was deleted, the leader is missing
+     * from the list until its next heartbeat.
+     */
     private boolean takesNumberOfHolder(Candidate candidate) throws IOException {
         JsonNode record = leases.get(names.election(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);
         return record.path("holder").asInt() == candidate.number()

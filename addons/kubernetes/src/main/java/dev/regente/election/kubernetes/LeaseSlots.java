@@ -11,11 +11,13 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the slots of each job in two Leases, so that either may be deleted. Thread-safe.
+ * Stores the slots (scheduled runs) of each job in two Leases, so that they survive the deletion of either.
+ * Thread-safe.
  *
- * <p>A change has the next sequence number, and is written to the first copy and then to the second, which commits it. Each operation
- * begins by making the copies equal: the first wins if it is ahead, which completes an interrupted change or restores a deleted second copy;
- * otherwise the second wins. Two changes with one number, which a deleted first copy allows, therefore never both succeed.
+ * <p>A change gets the next sequence number, and is written to the first copy and then to the second, which commits it.
+ * Each operation begins by making the copies equal. The first copy wins if it is ahead, which completes an interrupted
+ * change or restores a deleted second copy; otherwise the second wins. If the first copy is deleted, two changes may
+ * get the same number, but they never both succeed.
  */
 record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
     private static final String SLOTS = "slots";
@@ -34,7 +36,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
 
     @Override
     public Optional<Slot> read(String job) throws IOException {
-        return Optional.ofNullable(slotIn(settle(job).row(job)));
+        return Optional.ofNullable(slotIn(synchronizeCopies(job).row(job)));
     }
 
     @Override
@@ -42,7 +44,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         String writer = UUID.randomUUID().toString();
         boolean isProposed = false;
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
-            Copies copies = settle(job);
+            Copies copies = synchronizeCopies(job);
             JsonNode row = copies.row(job);
             if (row.path("writer").asText().equals(writer)) {
                 return true; // another node has completed this change
@@ -54,7 +56,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
                 }
                 return false;
             }
-            JsonNode next = changed(copies.second().annotation(SLOTS), job, slot, writer);
+            JsonNode next = withSlot(copies.second().annotation(SLOTS), job, slot, writer);
             if (leases.write(copies.first().withAnnotation(SLOTS, next)) != null) {
                 isProposed = true;
                 if (leases.write(copies.second().withAnnotation(SLOTS, next)) != null) {
@@ -65,7 +67,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         throw leases.conflicts(names.slots(jobOf(job), 1));
     }
 
-    private Copies settle(String row) throws IOException {
+    private Copies synchronizeCopies(String row) throws IOException {
         String job = jobOf(row);
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
             Lease first = leases.get(names.slots(job, 1));
@@ -90,7 +92,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         return content.path("sequence").asLong();
     }
 
-    private static JsonNode changed(JsonNode content, String row, Slot slot, String writer) {
+    private static JsonNode withSlot(JsonNode content, String row, Slot slot, String writer) {
         ObjectNode next = Leases.JSON.createObjectNode().put("sequence", sequence(content) + 1);
         ObjectNode rows = next.putObject("rows");
         if (content.path("rows") instanceof ObjectNode before) {

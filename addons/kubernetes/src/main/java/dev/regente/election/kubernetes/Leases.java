@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the Leases of a namespace, and writes them with compare-and-set. Thread-safe. */
 final class Leases {
     static final ObjectMapper JSON = new ObjectMapper();
-    /** How often an operation begins again after a conflict: as many candidates may write one object at the same moment. */
+    /** The maximum attempts of an operation that meets conflicts. This many candidates may write one object at once. */
     static final int ATTEMPTS = 64;
 
-    private static final int LEAST_TIMEOUT_MILLIS = 1_000;
+    private static final int MIN_TIMEOUT_MILLIS = 1_000;
     private static final int FIRST_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_MESSAGE_CHARS = 400;
 
@@ -35,7 +35,7 @@ final class Leases {
         this.path = "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
     }
 
-    /** Returns a missing node for anything but JSON. */
+    /** Parses JSON, and returns a missing node if the input is not valid JSON. */
     static JsonNode parse(byte[] json) {
         try {
             return JSON.readTree(json);
@@ -44,9 +44,12 @@ final class Leases {
         }
     }
 
-    /** Gives up a request later than the quarter of this lease that an answer may take, but so that another one can still renew it. */
+    /**
+     * Sets the request timeout to a third of the lease. That is more than the quarter that an answer may take, and
+     * leaves time for another attempt to renew the lease.
+     */
     void fitTimeoutTo(Duration lease) {
-        timeoutMillis = (int) Math.max(LEAST_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, Integer.MAX_VALUE));
+        timeoutMillis = (int) Math.max(MIN_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, Integer.MAX_VALUE));
     }
 
     /** Reads the present version, never a cached one. If there is none, the result does not {@linkplain Lease#exists exist}. */
@@ -70,13 +73,16 @@ final class Leases {
         return isStale ? null : leaseIn(answer, lease.exists() ? "update" : "create", lease.name());
     }
 
-    /** Describes an operation that lost all its {@link #ATTEMPTS}. */
+    /** Creates the exception for an operation that met a conflict in all its {@link #ATTEMPTS}. */
     IOException conflicts(String name) {
         return new IOException("409 Conflict: the Lease " + namespace + "/" + name + " changed " + ATTEMPTS
                 + " times between a read and a write; does another program write it?");
     }
 
-    /** A quota, an admission webhook and a namespace that is being deleted answer 403 too; only the message tells them from RBAC. */
+    /**
+     * Returns advice for a 403. Quotas, admission webhooks and namespaces that are being deleted answer 403 too, and
+     * only the message distinguishes them from RBAC.
+     */
     private String adviceFor(String refusal) {
         if (refusal.contains("exceeded quota")) {
             return "; raise that ResourceQuota: Regente needs one Lease for the cluster, one for each election and two for each job";

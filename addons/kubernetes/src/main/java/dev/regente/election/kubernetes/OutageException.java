@@ -4,7 +4,7 @@ import java.io.IOException;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/** A failure of the API server that passes by itself: a timeout, no connection, 429 or 5xx. */
+/** A temporary failure of the API server: a timeout, no connection, 429 or 5xx. */
 final class OutageException extends IOException {
     private static final long serialVersionUID = 1L;
 
@@ -14,7 +14,7 @@ final class OutageException extends IOException {
 
     /** Describes a failed connection. It is an outage unless TLS has refused it, as for a wrong certificate. */
     static IOException unlessRefusedByTls(String message, IOException cause) {
-        // a connection that closes during the handshake has that as its cause
+        // If the connection merely closed during the handshake, the SSLException has an IOException as its cause.
         boolean isRefused = cause instanceof SSLException && !(cause.getCause() instanceof IOException);
         return isRefused ? new IOException(message, cause) : new OutageException(message, cause);
     }

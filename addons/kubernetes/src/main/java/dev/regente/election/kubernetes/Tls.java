@@ -27,8 +27,8 @@ final class Tls {
     /**
      * Reads the files for the first time.
      *
-     * @param authorities without them, those of the JDK verify the server
-     * @param certificate that of the client
+     * @param authorities the trusted CA certificates; if there are none, the JDK's trust store is used
+     * @param certificate the client certificate
      */
     Tls(Source authorities, Source certificate, Source key) throws IOException {
         this.authorities = authorities;
@@ -53,7 +53,10 @@ final class Tls {
         return problem;
     }
 
-    /** Keeps the factory while nothing has changed, because the JDK reuses a connection only with the same one. */
+    /**
+     * Reloads the files. The factory is kept if they are unchanged, because the JDK reuses connections only with the
+     * same factory.
+     */
     private void load() throws IOException {
         byte[][] now = {authorities.read(), certificate.read(), key.read()};
         if (!Arrays.deepEquals(now, contents)) {

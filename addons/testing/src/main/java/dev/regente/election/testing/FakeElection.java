@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * An election for tests, of node 1, which leads, follows and loses the leadership when the test says so. It opens no port, starts
+ * A fake election for unit tests. It is node 1, and leads or follows as the test tells it to. It opens no port, starts
  * no thread and never waits.
  *
  * <pre>{@code
@@ -41,8 +41,8 @@ public final class FakeElection implements LeaderElection {
 
     private Leadership leadership = nobody();
     private Lead lead;
-    /** How many more times this node answers that it leads; below zero without limit. */
-    private int questionsLeft = NO_LIMIT;
+    /** How many more leadership checks return true; negative for no limit. */
+    private int checksLeft = NO_LIMIT;
 
     private Optional<Duration> clockOffset = Optional.empty();
 
@@ -101,7 +101,7 @@ public final class FakeElection implements LeaderElection {
         endLeadership(leaderless(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> leads(token));
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
-        questionsLeft = NO_LIMIT;
+        checksLeft = NO_LIMIT;
         elected.accept(lead);
         return this;
     }
@@ -145,12 +145,14 @@ public final class FakeElection implements LeaderElection {
      * Ends the leadership of this node after the code under test has checked this many more times whether it leads: for code
      * that checks once and acts later. Every check counts, {@link Lead#isValid} too.
      */
-    public synchronized FakeElection loseLeadAfter(int questions) {
-        questionsLeft = questions;
+    public synchronized FakeElection loseLeadAfter(int checks) {
+        checksLeft = checks;
         return this;
     }
 
-    /** Makes the cluster say that the wall clock of this node is ahead by this much; negative if it is behind. */
+    /**
+     * Makes {@link #clockOffset} report that this node's wall clock is ahead by this much; negative if it is behind.
+     */
     public synchronized FakeElection clockAhead(Duration offset) {
         clockOffset = Optional.of(offset);
         return this;
@@ -166,10 +168,10 @@ public final class FakeElection implements LeaderElection {
 
     @Override
     public synchronized boolean isLeader() {
-        if (lead != null && questionsLeft == 0) {
+        if (lead != null && checksLeft == 0) {
             loseLeader();
-        } else if (lead != null && questionsLeft > 0) {
-            questionsLeft--;
+        } else if (lead != null && checksLeft > 0) {
+            checksLeft--;
         }
         return lead != null;
     }

@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class HedgedCalls implements AutoCloseable {
     private static final long HEDGE_MILLIS = 500;
-    /** A second attempt that has waited for the lock of the first one ends at almost the same time, and has the less useful answer. */
+    /**
+     * How much longer to wait for the first attempt after the second has ended. A second attempt that waited for the
+     * row lock of the first ends at almost the same time, and only the first one reports the changed row.
+     */
     private static final long PREFER_FIRST_MILLIS = 50;
 
     private final DataSource database;
@@ -137,7 +140,10 @@ final class HedgedCalls implements AutoCloseable {
             return connection.run(work);
         }
 
-        /** Begins no further statement, and returns the connection when its present one has ended. Does not block. */
+        /**
+         * Prevents further statements, and returns the connection to its pool once the running statement has ended.
+         * Does not block.
+         */
         void abandon() {
             isAbandoned = true;
             thread.execute(this::returnConnection);

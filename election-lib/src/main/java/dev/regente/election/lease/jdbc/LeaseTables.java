@@ -18,8 +18,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The statements on the two tables of a lease store: a row for each election, and one for each candidate. All are plain SQL, and no name is a
- * reserved word of a common database.
+ * A lease store session on two database tables: one with a row for each election, and one with a row for each
+ * candidate. All statements are plain SQL, and no column name is a reserved word of a common database.
  */
 public final class LeaseTables implements LeaseStore.Session {
     private static final String ELECTIONS = "regente_elections";
@@ -33,8 +33,8 @@ public final class LeaseTables implements LeaseStore.Session {
     private final Table elections;
     private final Table candidates;
     /**
-     * The elections with a write that was not acknowledged, and the row that it expected. A read that shows its result must not confirm
-     * a leader before it is replicated.
+     * The elections that have an unacknowledged write, each with the row that the write expected. A read may show the
+     * result of such a write before it is replicated, and must not confirm a leader until it is.
      */
     private final Map<String, LeaseRecord> inDoubt = new HashMap<>();
 
@@ -124,7 +124,8 @@ public final class LeaseTables implements LeaseStore.Session {
     @Override
     public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
         LeaseRecord present = replaceOrRead(election, expected, next);
-        // the row has become the expected one between the two statements, as a release does whose message was faster
+        // Try again if the row became the expected one between the update and the read. That happens when the message
+        // about a release arrives before the release is written.
         return present.equals(expected) ? replaceOrRead(election, expected, next) : present;
     }
 
@@ -165,13 +166,13 @@ public final class LeaseTables implements LeaseStore.Session {
         if (rows.isEmpty()) {
             return null;
         }
-        // a write that is still under way could yet replace the row that it expected, and no other
+        // A write that is still in flight can only replace the row that it expected, so any other row ends the doubt.
         inDoubt.computeIfPresent(
                 election, (name, expected) -> expected.equals(rows.get(0).row()) ? expected : null);
         return rows.get(0);
     }
 
-    /** MySQL, for one, finds the row of {@code orders} when it is asked for {@code Orders}. */
+    /** Refuses a name that the database confuses with another. MySQL, for example, ignores case by default. */
     private static void checkName(String what, String name, String found) throws RefusedException {
         if (!found.equals(name)) {
             throw new RefusedException(
@@ -231,7 +232,7 @@ public final class LeaseTables implements LeaseStore.Session {
                     return other.isSame(it); // only the answer may have been lost
                 }
             }
-            // some databases quote the row
+            // Some databases quote the row in their error message, so the secret is removed from it.
             SQLException e = (SQLException) failure.getCause();
             String message = String.valueOf(e.getMessage()).replace(it.secret(), "...");
             throw new IOException(message, new SQLException(message, e.getSQLState(), e.getErrorCode()));

@@ -6,7 +6,7 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import java.util.Set;
 
-/** The leadership of a node that holds the row of a lease store: each write of the row gives it one lease. */
+/** The lease of this node while it is the leader. Each successful write of the lease store's row extends it. */
 final class HeldLease {
     static final String HEARTBEAT = "HEARTBEAT";
     static final String RENEWAL = "RENEWAL";
@@ -89,7 +89,7 @@ final class HeldLease {
         }
     }
 
-    /** Ends the leadership for good. */
+    /** Ends the leadership. Its token never becomes valid again. */
     void end(Reason reason) {
         node.stopTimer(HEARTBEAT);
         node.stopTimer(RENEWAL);

@@ -3,11 +3,11 @@ package dev.regente.election.lease.kernel;
 import java.time.Duration;
 
 /**
- * The random number of a process, whose lowest bits say how long its lease is. So the lease is in the row of the election, changes with
- * the holder in one write, and needs no new column.
+ * Encodes the identity of a process: a random number whose lowest bits contain its lease duration. The duration is
+ * therefore stored in the election's row, changes together with the holder in one write, and needs no extra column.
  *
- * <p>From the highest bit: 0; 50 random bits; 3 bits of a decimal exponent; 10 bits of milliseconds. Release 0.3 has negative numbers,
- * which say nothing.
+ * <p>The layout, from the highest bit: a zero; 50 random bits; 3 bits of decimal exponent; 10 bits of milliseconds.
+ * Release 0.3 uses negative identities, which contain no duration.
  */
 public final class HolderIdentity {
     private static final int DIGIT_BITS = 10;
@@ -26,12 +26,12 @@ public final class HolderIdentity {
         return (random << LEASE_BITS & Long.MAX_VALUE) | exponent << DIGIT_BITS | digits;
     }
 
-    /** Whether this is a process of release 0.3, which waits for its own lease whatever that of the holder is. */
+    /** Whether this process runs release 0.3, which waits for its own lease duration instead of the holder's. */
     public static boolean ignoresLeases(long identity) {
         return identity < 0;
     }
 
-    /** Returns the lease of a process; 0 if its identity does not say. */
+    /** Returns the lease duration that is encoded in an identity, or 0 if none is. */
     public static long leaseNanos(long identity) {
         if (ignoresLeases(identity)) {
             return 0;

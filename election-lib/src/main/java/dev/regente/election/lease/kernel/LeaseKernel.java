@@ -31,12 +31,13 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The election of one candidate that a lease store confirms, and not a majority of voters: the node that has written itself into the
- * lease store's row leads, in the term of the row. So each token has one holder, whatever clocks and networks do. The rules are in
- * {@code docs/internals/protocol/register.md}.
+ * The election kernel of a node that uses a lease store instead of a majority of voters. The node that has written
+ * itself into the store's row is the leader, and the term in the row is its token. So each token has one holder,
+ * whatever clocks and networks do. The rules are in {@code docs/internals/protocol/register.md}.
  *
- * <p>The lease store is a participant like a node: it gets messages and answers, late or never. The other candidates are those that have
- * connected. Their heartbeats show a dead leader within milliseconds; a node that hears none reads the row from time to time.
+ * <p>The kernel treats the store like a peer: it sends requests as messages, and answers may arrive late or never. The
+ * other candidates are the nodes that have connected. Through the leader's heartbeats they detect its failure within
+ * milliseconds; a node that receives no heartbeats polls the row.
  */
 public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
@@ -232,8 +233,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
                 node.explain("register-silent");
                 roles.readRow();
             }
-            case LeaseStateMachine.LOOK -> roles.look();
-            case LeaseStateMachine.TAKE -> roles.takeRowInTime();
+            case LeaseStateMachine.POLL -> roles.pollRow();
+            case LeaseStateMachine.TAKE -> roles.takeRowWhenLeaseExpires();
             case LeaseStateMachine.RETRY -> roles.startNomination();
             case Stagger.TURN -> roles.takeTurn();
             case STEP_DOWN_END -> roles.setSteppedDown(false);
@@ -268,7 +269,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         } else if (ask instanceof ElectionAsk.Eligible eligible) {
             roles.setEligible(eligible.eligible(), eligible.reason());
         } else if (ask instanceof ElectionAsk.TermFloor floor) {
-            // one more, so that a leader in just this term takes a new one
+            // If this node leads in exactly this term, report the next one, so that it takes a new token.
             roles.handleTerm(lead.holdsToken() && lead.token() == floor.term() ? floor.term() + 1 : floor.term());
         } else if (ask instanceof ElectionAsk.ClockGap) {
             roles.resign(Reason.CLOCK_GAP, null);
@@ -334,7 +335,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         closed = state.flag("closed", closed);
         state.part("roles", roles::fields);
         if (state.optional(LATE_ANSWERS, true)) {
-            state.part(LATE_ANSWERS, access::lateFields);
+            state.part(LATE_ANSWERS, access::lateAnswerFields);
         }
         roles.awaitsSuccessor =
                 state.optional(AWAITS_SUCCESSOR, roles.awaitsSuccessor) && state.flag(AWAITS_SUCCESSOR, true);

@@ -13,14 +13,14 @@ public enum LeaseRule {
     LEASE_FROM_SEND,
     /** The lease of the leader is shorter than the wait of the candidates, by the drift of the clocks and by the margin. */
     DRIFT_OFF_THE_LEASE,
-    /** A candidate waits for a whole lease after it has first seen the row as it is. */
+    /** A candidate waits for a whole lease after it first saw the current version of the row. */
     WHOLE_WAIT,
     /** A leadership is over before the row is released. */
     END_BEFORE_RELEASE,
-    /** A release ends the wait only for the leads that its sender had held by then. */
+    /** A release ends the wait only for terms up to the one that its sender released. */
     EXACT_RELEASE,
-    /** A token whose lead has ended never leads again. */
+    /** A token never becomes valid again after its leadership has ended. */
     ENDED_LEAD_STAYS_ENDED,
-    /** A row whose holder is unknown is not free: at {@code leased} a candidate waits as for a holder. */
+    /** A row whose holder is unknown counts as held: at the level {@code leased}, a candidate waits for a lease. */
     UNKNOWN_IS_HELD
 }

@@ -22,15 +22,16 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The roles of a candidate of a lease store: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
- * lease store answers, when another candidate is heard or suspected, and when the nominator says so.
+ * Moves a node that uses a lease store between its roles: follower, candidate for the row, and leader that holds the
+ * row. The role changes when the store answers, when another candidate is heard or suspected, and when the nominator
+ * starts a campaign.
  */
 final class LeaseStateMachine implements Nominator.Confirmation {
-    /** The lease store has not answered yet: the node asks again, in case the request or the answer was lost. */
+    /** The timer for the store's answer. When it fires, the node reads the row, in case a message was lost. */
     static final String ANSWER = "REGISTER-ANSWER";
-    /** Reads the row, unless a heartbeat has shown that its holder lives. */
-    static final String LOOK = "REGISTER-LOOK";
-    /** The lease of the row's holder is over. */
+    /** The timer for polling the row. The node does not read it while heartbeats show that the holder is alive. */
+    static final String POLL = "REGISTER-LOOK";
+    /** The timer that fires when the lease of the row's holder has expired. */
     static final String TAKE = "REGISTER-TAKE";
 
     static final String RETRY = "RETRY";
@@ -41,20 +42,22 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     final Follower follower;
     final Nominator nominator;
     private final Stagger stagger;
-    /** Returns the lease of an identity in nanoseconds, or 0 if it is that of this node. */
+    /** Maps an identity to its lease in nanoseconds; 0 means that the lease equals this node's own. */
     private final LongUnaryOperator holderLease;
 
     private final Set<LeaseRule> removed = EnumSet.noneOf(LeaseRule.class);
 
     /** Whether this node tries to take the row. */
     private boolean campaigning;
-    /** The process whose leads up to {@link #overTerm} are over, so that nobody waits for the end of their leases; 0 if none. */
-    private long overIdentity;
+    /**
+     * The process whose terms up to {@link #endedTerm} have ended, so that their leases need not be awaited; 0 if none.
+     */
+    private long endedIdentity;
 
-    private long overTerm;
+    private long endedTerm;
     private int failures;
     /** Why the application does not let this node lead; empty if it does. */
-    private String whyNot = "";
+    private String ineligibleReason = "";
 
     private boolean steppedDown;
     /** Whether the last leader has transferred the leadership to another node, which has one timeout to take the row. */
@@ -80,7 +83,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     void start() {
         follower.endStartGrace();
         readRow();
-        startLook(thirdOfLease());
+        schedulePoll(thirdOfLease());
     }
 
     // ------------------------------------------------------------------ the lease store
@@ -106,7 +109,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         awaitAnswer();
     }
 
-    /** Gives up the row, and tells the other candidates if this node led. Only the one that is named may take it at once. */
+    /**
+     * Releases the row, and tells the other candidates if this node was the leader. If there is a {@code target}, only
+     * that node may take the row at once.
+     */
     private void releaseRow(boolean hasLed, NodeId target) {
         if (access.mayHold()) {
             RegisterRow released = access.release();
@@ -119,9 +125,9 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     void handleAnswer(RowAnswer answer) {
         if (lead.holdsToken() && !lead.isLeader(node.now())) {
-            return; // the application may have seen that the leadership is over. The timer of its end is due
+            return; // the application may have seen the lease expire, and LEAD_END is about to fire
         }
-        LeaseStoreAccess.Result result = access.answered(answer);
+        LeaseStoreAccess.Result result = access.handleAnswer(answer);
         if (result == LeaseStoreAccess.Result.IGNORED) {
             return; // the timer ANSWER runs on
         }
@@ -133,7 +139,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             if (isWritten && mayLead && lead.extend(access.row().term(), access.writtenNanos())) {
                 beginOrExtendLead();
             } else if (wantsLead) {
-                writeRow(); // the lease counts from a write of which this node knows when it was sent
+                writeRow(); // a lease can only be counted from a write whose send time is known
             } else {
                 releaseRow(false, null);
             }
@@ -141,7 +147,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             endLead(Reason.SUPERSEDED);
             followRow();
         } else if (campaigning && (result == LeaseStoreAccess.Result.READ || barredNanos() == 0)) {
-            takeRowInTime();
+            takeRowWhenLeaseExpires();
         } else if (!isWritten) {
             if (campaigning) {
                 withdraw();
@@ -170,14 +176,14 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         }
     }
 
-    private void startLook(long nanos) {
-        node.startTimer(LOOK, nanos);
+    private void schedulePoll(long nanos) {
+        node.startTimer(POLL, nanos);
     }
 
-    void look() {
+    void pollRow() {
         awaitsSuccessor = false;
         long barred = barredNanos();
-        startLook(barred > 0 ? Math.min(barred, thirdOfLease()) : thirdOfLease());
+        schedulePoll(barred > 0 ? Math.min(barred, thirdOfLease()) : thirdOfLease());
         if (lead.holdsToken() || follower.isFollowing() || campaigning || stagger.isWaiting()) {
             return;
         }
@@ -209,8 +215,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (lead.holdsToken()) {
             endLead(Reason.SUPERSEDED);
         }
-        if (row.identity() == overIdentity) {
-            overIdentity = 0;
+        if (row.identity() == endedIdentity) {
+            endedIdentity = 0;
         }
         access.observe(row);
         awaitsSuccessor = false;
@@ -226,7 +232,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         node.send(peer, new Introduction(priority, whyIneligible() == null, access.highestTerm()));
     }
 
-    /** A leader that learns of a higher term takes a new one: the lease store may have forgotten that term. */
+    /**
+     * Records a term that was seen. If it is above this leader's own, the leader takes a new token, because the lease
+     * store may have lost that term.
+     */
     void handleTerm(long term) {
         access.observeTerm(term);
         if (lead.holdsToken() && lead.token() < term && !access.isWaiting()) {
@@ -235,8 +244,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     void handleRelease(NodeId from, long identity, ReleasesRow released) {
-        overIdentity = identity;
-        overTerm = released.row().term();
+        endedIdentity = identity;
+        endedTerm = released.row().term();
         access.observe(released.row());
         if (lead.holdsToken() || !from.equals(follower.leader())) {
             return;
@@ -246,7 +255,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (isForOther) {
             endCampaign();
             awaitsSuccessor = true;
-            startLook(node.settings().timeoutNanos());
+            schedulePoll(node.settings().timeoutNanos());
         } else if (whyIneligible() == null && (campaigning || released.target() != null)) {
             campaign();
         } else {
@@ -258,8 +267,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /** Looks for a new leader. At level {@code tokens} nobody waits for the end of a suspected leader's lease. */
     void suspectLeader(String reason) {
         if (follower.isFollowing() && !node.settings().leased()) {
-            overIdentity = access.row().identity();
-            overTerm = access.row().term();
+            endedIdentity = access.row().identity();
+            endedTerm = access.row().term();
         }
         if (follower.isFollowing()) {
             stagger.leaderLost(follower.leader());
@@ -279,17 +288,19 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         }
     }
 
-    /** Begins the nomination that this node has put off in favour of better ones. */
+    /** Starts the nomination that this node has postponed in favour of higher-ranked nodes. */
     void takeTurn() {
         stagger.stop();
         startNomination();
     }
 
-    /** How long the lease of the row's holder may still run: a whole lease from the moment at which this node first saw this row. */
+    /**
+     * Returns how long the holder's lease may still run. It lasts a whole lease from when this node first saw the row.
+     */
     private long barredNanos() {
         RegisterRow row = access.row();
-        boolean isOver =
-                row.identity() == overIdentity && (row.term() <= overTerm || removed.contains(LeaseRule.EXACT_RELEASE));
+        boolean isOver = row.identity() == endedIdentity
+                && (row.term() <= endedTerm || removed.contains(LeaseRule.EXACT_RELEASE));
         boolean mayBeHeld = row.holder() != null
                 || (row.isHolderUnknown() && node.settings().leased() && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
         return !mayBeHeld || access.isOwn() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
@@ -305,14 +316,14 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     @Override
     public void campaign() {
         campaigning = true;
-        takeRowInTime();
+        takeRowWhenLeaseExpires();
         if (!access.isWaiting()) {
             readRow(); // the leader may have renewed the row before it died
         }
     }
 
     /** Takes the row, or starts the wait for the end of its holder's lease. */
-    void takeRowInTime() {
+    void takeRowWhenLeaseExpires() {
         long barred = barredNanos();
         if (barred > 0) {
             node.startTimer(TAKE, barred);
@@ -331,7 +342,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     void endLead(Reason reason) {
         lead.end(reason);
         follower.suspectLeader(reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        startLook(node.settings().timeoutNanos());
+        schedulePoll(node.settings().timeoutNanos());
     }
 
     void resign(Reason reason, NodeId target) {
@@ -345,7 +356,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     void setEligible(boolean eligible, String reason) {
-        whyNot = eligible ? "" : "not-eligible: " + reason;
+        ineligibleReason = eligible ? "" : "not-eligible: " + reason;
         if (eligible) {
             startNomination();
         } else if (!lead.holdsToken()) {
@@ -371,7 +382,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     @Override
     public String whyIneligible() {
-        return steppedDown ? "stepped-down" : whyNot.isEmpty() ? null : whyNot;
+        return steppedDown ? "stepped-down" : ineligibleReason.isEmpty() ? null : ineligibleReason;
     }
 
     @Override
@@ -379,7 +390,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         return !lead.holdsToken() && !awaitsSuccessor && follower.isSuspected();
     }
 
-    /** A dead leader's connection may stay open for long. Waiting for its answer would outlast the turns of all other nodes. */
+    /**
+     * Excludes the lost leader. Its connection may stay open for long, and waiting for its answer would take longer
+     * than the staggered turns of all other nodes.
+     */
     @Override
     public boolean mayAnswer(NodeId peer) {
         boolean isLostLeader = node.settings().staggers() && peer.equals(follower.leader());
@@ -404,7 +418,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
                 access.highestTerm());
     }
 
-    /** Asks nobody: the lease store decides alone, so this node is a majority. */
+    /** Sends nothing, because the lease store alone decides and no votes are needed. */
     @Override
     public void sendPreVotes(long round) {}
 
@@ -437,10 +451,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         state.part("lead", lead::fields);
         state.part("follower", follower::fields);
         campaigning = state.flag("campaigning", campaigning);
-        overIdentity = state.number("overIdentity", overIdentity);
-        overTerm = state.number("overTerm", overTerm);
+        endedIdentity = state.number("overIdentity", endedIdentity);
+        endedTerm = state.number("overTerm", endedTerm);
         failures = state.integer("failures", failures);
-        whyNot = state.text("whyNot", whyNot);
+        ineligibleReason = state.text("whyNot", ineligibleReason);
         steppedDown = state.flag("steppedDown", steppedDown);
         stagger.fields(state);
         state.part("nominator", nominator::fields);

@@ -10,16 +10,16 @@ import dev.regente.election.protocol.RegisterRow;
 import java.util.Set;
 
 /**
- * The lease store's row as this node knows it, and the request that is under way.
+ * Sends this node's requests to the lease store, and tracks the last known row and the request in flight.
  *
- * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the next request shows whether it has changed
- * the row. These reads repeat the question, so the first answer to any of them, or to the write, counts, however late it is. An answer to
- * a request from before the write says nothing about that write, and is ignored.
+ * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the node reads the row to
+ * learn whether the write took effect. The first answer to the write or to any of these reads counts, however late it
+ * is. An answer to a request from before the write says nothing about that write, and is ignored.
  */
 final class LeaseStoreAccess {
     /** What an answer means. */
     enum Result {
-        /** Nothing: it is outdated, or the lease store could not answer. */
+        /** The answer is outdated, or the lease store has failed. */
         IGNORED,
         /** The row was read. */
         READ,
@@ -45,18 +45,18 @@ final class LeaseStoreAccess {
     /** The number of the last request. */
     private long request;
 
-    /** How many of the requests before the last one ask the same question, and have no answer yet. */
+    /** How many unanswered requests precede the last one and are repeated by it. */
     private long unanswered;
-    /** The last of these requests that was sent before another candidate showed a newer row; 0 if none. */
+    /** The last unanswered request that was sent before another candidate reported a newer row; 0 if none. */
     private long overtaken;
 
     private boolean waiting;
     /** The row that the last request was to replace; null if it only read. */
     private RegisterRow expected;
     /** The last row that this node tried to write, until an answer shows whether it did; or null. */
-    private RegisterRow wanted;
-    /** When that was sent. */
-    private long wantedNanos;
+    private RegisterRow pendingWrite;
+    /** When {@link #pendingWrite} was sent. */
+    private long pendingWriteNanos;
 
     LeaseStoreAccess(LocalNode node, NodeId register, Set<LeaseRule> removed) {
         this.node = node;
@@ -92,7 +92,7 @@ final class LeaseStoreAccess {
 
     /** When the row of {@link Result#WRITTEN} was sent. */
     long writtenNanos() {
-        return wantedNanos;
+        return pendingWriteNanos;
     }
 
     /** The highest term seen anywhere. */
@@ -122,36 +122,36 @@ final class LeaseStoreAccess {
         if (!isRenewal || !removed.contains(LeaseRule.OWN_VERSION)) {
             highestVersion++;
         }
-        want(new RegisterRow(term, node.self(), node.identity(), highestVersion));
-        send(row, wanted);
+        recordPendingWrite(new RegisterRow(term, node.self(), node.identity(), highestVersion));
+        send(row, pendingWrite);
     }
 
     /** Whether this node holds the row, or has tried to and does not know the result. */
     boolean mayHold() {
-        return isOwn() || (wanted != null && wanted.holder() != null);
+        return isOwn() || (pendingWrite != null && pendingWrite.holder() != null);
     }
 
     /**
-     * Writes a row without a holder in the place of the known one, and of the one that may have replaced it: the result of the last
-     * write may be unknown, and after the end of this process nobody would read it.
+     * Releases the row by writing one without a holder. If the result of the last write is unknown, both possible rows
+     * are replaced, because this process may exit before it could read which of them is stored.
      */
     RegisterRow release() {
-        RegisterRow undecided = wanted;
+        RegisterRow undecided = pendingWrite;
         highestVersion++;
-        want(new RegisterRow(
+        recordPendingWrite(new RegisterRow(
                 undecided == null ? row.term() : Math.max(row.term(), undecided.term()), null, 0, highestVersion));
         if (isOwn()) {
-            send(row, wanted);
+            send(row, pendingWrite);
         }
         if (undecided != null && undecided.holder() != null) {
-            send(undecided, wanted);
+            send(undecided, pendingWrite);
         }
-        return wanted;
+        return pendingWrite;
     }
 
-    private void want(RegisterRow next) {
-        wanted = next;
-        wantedNanos = node.now();
+    private void recordPendingWrite(RegisterRow next) {
+        pendingWrite = next;
+        pendingWriteNanos = node.now();
     }
 
     private void send(RegisterRow from, RegisterRow next) {
@@ -166,32 +166,33 @@ final class LeaseStoreAccess {
 
     // ------------------------------------------------------------------ answers
 
-    Result answered(RowAnswer answer) {
+    Result handleAnswer(RowAnswer answer) {
         RegisterRow current = answer.row();
         if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
             return Result.IGNORED;
         }
-        // an older row in the answer to a later request is no delay: the lease store has forgotten something
+        // Ignore a row that is only outdated by delay. If a later request returns an older row, the lease store has
+        // lost data, and that answer counts.
         if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {
             return Result.IGNORED;
         }
-        boolean isWritten = current != null && current.equals(wanted);
+        boolean isWritten = current != null && current.equals(pendingWrite);
         if (current == null || (!isWritten && current.equals(expected))) {
-            // the lease store failed; or it refused to replace the row that it shows, as a database that reads from a
-            // replica
+            // Either the lease store failed, or it refused the write while showing the expected row, as a database does
+            // that reads from a replica.
             node.explain("register-failed", "row", current == null ? "unknown" : current);
             return Result.IGNORED;
         }
         waiting = false;
         unanswered = 0;
         overtaken = 0;
-        wanted = null;
+        pendingWrite = null;
         known = true;
         replace(current);
         return isWritten ? Result.WRITTEN : expected == null ? Result.READ : Result.REFUSED;
     }
 
-    /** Records the row that its holder has shown, if it is newer. */
+    /** Records a row that its holder has sent to this node, if it is newer than the known one. */
     void observe(RegisterRow shown) {
         if (isNewer(shown, row)) {
             overtaken = waiting ? request : 0;
@@ -223,12 +224,12 @@ final class LeaseStoreAccess {
         request = state.number("request", request);
         waiting = state.flag("waiting", waiting);
         expected = state.value("expected", expected, LeaseStoreAccess::toValue, LeaseStoreAccess::fromValue);
-        wanted = state.value("wanted", wanted, LeaseStoreAccess::toValue, LeaseStoreAccess::fromValue);
-        wantedNanos = state.number("wantedNanos", wantedNanos);
+        pendingWrite = state.value("wanted", pendingWrite, LeaseStoreAccess::toValue, LeaseStoreAccess::fromValue);
+        pendingWriteNanos = state.number("wantedNanos", pendingWriteNanos);
     }
 
-    /** What only a late answer needs. */
-    void lateFields(StateFields state) {
+    /** Saves or restores the fields that are needed only to handle late answers. */
+    void lateAnswerFields(StateFields state) {
         unanswered = state.number("unanswered", unanswered);
         overtaken = state.number("overtaken", overtaken);
     }

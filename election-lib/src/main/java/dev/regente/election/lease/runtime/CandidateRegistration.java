@@ -22,26 +22,30 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This process in a lease store's list of candidates. While it cannot be a candidate beside the others, it is not listed and only follows
- * their leader. Methods block for as long as the store does. Used by one thread at a time.
+ * Registers this process in a lease store's list of candidates, and keeps its entry alive. While something prevents
+ * that, such as candidates with incompatible settings, the process is not listed and only follows the leader.
+ *
+ * <p>Methods block for as long as the store does. Used by one thread at a time.
  */
 public final class CandidateRegistration {
     /** Has the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.lease.runtime.Membership");
 
-    private static final int MOST_CANDIDATES = 64;
+    private static final int MAX_CANDIDATES = 64;
     private static final int INTERVALS_UNTIL_DEAD = 6;
     private static final int SECRET_BYTES = 32;
-    /** A process that waits reads the list this many times in an interval: nobody may lead meanwhile. */
+    /**
+     * An unlisted process reads the list this many times per interval, because there may be no leader while it waits.
+     */
     private static final int READS_WHILE_WAITING = 10;
 
     final LeaseStore.Settings settings;
     final LeaseStore.Session session;
-    /** Whether this node listens, and connects to the others: never without a key. */
+    /** Whether this node listens and connects to the other candidates, which requires a shared key. */
     final boolean hasPort;
 
     private final CandidateRules rules;
-    private long holdsUntilNanos = NanoClock.nanos();
+    private long leaseEndNanos = NanoClock.nanos();
     private volatile Candidate self;
     /** Why this process is not a candidate; null if it is one. */
     volatile @Nullable String obstacle;
@@ -56,19 +60,20 @@ public final class CandidateRegistration {
     }
 
     /**
-     * Becomes a candidate, with the smallest free number. If all numbers are taken, others run with other settings, or the store {@linkplain
-     * LeaseStore#startsDespite has an outage}, returns all the same, and becomes one in a later call of {@link #renew}.
+     * Registers as a candidate under the smallest free number. Also returns normally if the list is full, other
+     * candidates have incompatible settings, or the store {@linkplain LeaseStore#startsDespite has an outage}; a later
+     * call of {@link #renew} then registers.
      *
      * @param identity a {@link HolderIdentity} of this process
-     * @param facts what must be equal for all candidates, and the lease
+     * @param sharedSettings the settings that all candidates must share, and the lease, as text
      * @param hasOwnKey whether the node has a shared key that does not come from the store
      * @throws RegistrationException if the store cannot be used
      */
     public static CandidateRegistration join(
-            LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
+            LeaseStore store, String cluster, long identity, String sharedSettings, boolean hasOwnKey)
             throws RegistrationException {
         try {
-            Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, facts, "");
+            Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, sharedSettings, "");
             CandidateRegistration registration =
                     new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
@@ -90,25 +95,25 @@ public final class CandidateRegistration {
         int refused = 0;
         do {
             List<Candidate> present = removeDead(() -> {});
-            noteObstacle(present);
-            int first = obstacle == null ? refused % MOST_CANDIDATES + 1 : unlikelyNumber();
+            updateObstacle(present);
+            int first = obstacle == null ? refused % MAX_CANDIDATES + 1 : unlikelyNumber();
             String secret = present.isEmpty() ? newSecret() : present.get(0).secret();
             self = new Candidate(freeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
             refused = self.number();
         } while (obstacle == null && !session.join(self));
     }
 
-    /** A process that waits cannot reserve its number, and picks one that others are unlikely to take. */
+    /** Picks a number that others are unlikely to take, because an unlisted process cannot reserve one. */
     private static int unlikelyNumber() {
-        return MOST_CANDIDATES / 2 + new SecureRandom().nextInt(MOST_CANDIDATES / 2);
+        return MAX_CANDIDATES / 2 + new SecureRandom().nextInt(MAX_CANDIDATES / 2);
     }
 
-    private void noteObstacle(List<Candidate> present) {
-        String now = present.size() < MOST_CANDIDATES
+    private void updateObstacle(List<Candidate> present) {
+        String now = present.size() < MAX_CANDIDATES
                 ? null
-                : "there are " + MOST_CANDIDATES + " candidates already, which is the most";
+                : "there are " + MAX_CANDIDATES + " candidates already, which is the most";
         for (Candidate other : present) {
-            if (!CandidateRules.fit(other, self)) {
+            if (!CandidateRules.areCompatible(other, self)) {
                 now = "candidate " + other + " runs with other settings (" + other.settings() + ") than this one ("
                         + self.settings() + "), which cannot lead until all such candidates have stopped";
             }
@@ -175,12 +180,12 @@ public final class CandidateRegistration {
     }
 
     /**
-     * Shows the others that this node lives, or becomes a candidate if that is possible by now.
+     * Renews the entry of this node, or registers the node if that has become possible.
      *
-     * @param listensAt returns where it listens for them
-     * @param renewals is run between two operations
-     * @return the addresses of the others to connect to
-     * @throws RegistrationException if another process has the place of this one, so that it must join again
+     * @param listensAt supplies the address at which this node listens for other candidates
+     * @param renewals urgent lease renewals, which are run between two operations on the list
+     * @return the addresses of the other candidates to connect to
+     * @throws RegistrationException if another process has taken this node's number, so that it must join again
      */
     public Map<NodeId, Address> renew(Supplier<Address> listensAt, LeaseStore.Operations renewals)
             throws IOException, RegistrationException {
@@ -203,7 +208,7 @@ public final class CandidateRegistration {
         if (obstacle != null) {
             return Map.of();
         }
-        // the one with the lowest number decides, if two have created a key at the same time
+        // If two candidates have created a key at the same time, the key of the lowest number wins.
         if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
             throw new RegistrationException(
                     "the " + settings.name() + " has another candidate in the place of " + id(), null);
@@ -219,31 +224,33 @@ public final class CandidateRegistration {
 
     private List<Candidate> renewAndList(LeaseStore.Operations renewals) throws IOException {
         if (obstacle != null || !session.renew(self)) {
-            noteObstacle(removeDead(renewals));
+            updateObstacle(removeDead(renewals));
             if (obstacle != null) {
                 return List.of();
             }
-            if (self.number() <= MOST_CANDIDATES) {
+            if (self.number() <= MAX_CANDIDATES) {
                 renewals.run();
-                // where the list has the key, the newcomer has another one, and all must join again
-                if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - holdsUntilNanos < 0) {
+                // A store that keeps the key has lost it with the list. The newcomer then has a new key, so it is not
+                // displaced, and all other candidates must join again.
+                if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - leaseEndNanos < 0) {
                     displaceNewcomer();
                 }
             }
         }
         List<Candidate> present = removeDead(renewals);
-        // two that do not fit may have joined at the same moment: the higher number yields, and release 0.3 never does
+        // Two incompatible candidates may have joined at the same moment. The higher number leaves, except that a
+        // candidate of release 0.3 never does.
         List<Candidate> before = present.stream()
                 .filter(other -> other.number() < self.number() || HolderIdentity.ignoresLeases(other.identity()))
                 .toList();
-        if (before.stream().anyMatch(other -> !CandidateRules.fit(other, self))) {
-            noteObstacle(before);
+        if (before.stream().anyMatch(other -> !CandidateRules.areCompatible(other, self))) {
+            updateObstacle(before);
             session.leave(self);
         }
         return present;
     }
 
-    /** Takes back the number of this leader from a process that started while the list was lost. That one joins again. */
+    /** Reclaims this leader's number from a process that took it while the list was lost. That process joins again. */
     private void displaceNewcomer() throws IOException {
         for (Candidate other : session.candidates()) {
             if (other.number() == self.number() && other.heartbeats() < self.heartbeats()) {
@@ -254,8 +261,8 @@ public final class CandidateRegistration {
     }
 
     /** Notes that this process has just taken or renewed the lease of an election. */
-    public void holdsLease() {
-        holdsUntilNanos = NanoClock.nanos() + lease().toNanos();
+    public void recordLeaseRenewal() {
+        leaseEndNanos = NanoClock.nanos() + lease().toNanos();
     }
 
     /** Removes this node from the list, so that its number is free. */

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Decides which candidates fit together, and which have died without leaving the list. Reads no clock. */
+/** Decides which candidates have compatible settings, and which have died without leaving the list. Reads no clock. */
 final class CandidateRules {
     private static final Pattern LEASE = Pattern.compile(", lease (\\d{1,16}) (ms|ns)");
 
@@ -25,8 +25,8 @@ final class CandidateRules {
         this.silenceNanos = silenceNanos;
     }
 
-    /** Whether two processes can be candidates of one election. Leases may differ if each waits for that of the other. */
-    static boolean fit(Candidate one, Candidate other) {
+    /** Whether two processes can take part in one election. Their leases may differ unless one runs release 0.3. */
+    static boolean areCompatible(Candidate one, Candidate other) {
         if (HolderIdentity.ignoresLeases(one.identity()) || HolderIdentity.ignoresLeases(other.identity())) {
             return one.settings().equals(other.settings());
         }
@@ -51,7 +51,10 @@ final class CandidateRules {
         return dead;
     }
 
-    /** An entry outlasts a lease that nobody could read afterwards. */
+    /**
+     * Returns the lease of a candidate of release 0.3, or else 0. That lease is stored only in the candidate's entry,
+     * so the entry must be kept until the lease has expired.
+     */
     private static long leaseOnlyInEntryNanos(Candidate candidate) {
         Matcher lease = LEASE.matcher(candidate.settings());
         if (!HolderIdentity.ignoresLeases(candidate.identity()) || !lease.find()) {

@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The lease store of a node, as its event loop uses it. The defaults describe a node whose leaders a majority confirms. */
+/** The event loop's access to the lease store. The default methods are for a node that has no lease store. */
 public interface StoreLink {
     /** The link of a node without a lease store. */
     StoreLink NONE = new StoreLink() {};
 
-    /** Returns this network with the key of the candidates, if the store keeps one. */
+    /** Returns the network settings with the candidates' shared key added, if the store keeps one. */
     default MeshConfig secure(MeshConfig network) {
         return network;
     }
@@ -33,17 +33,17 @@ public interface StoreLink {
      */
     default void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {}
 
-    /** Queues the message of an election's kernel, to which the store is a participant like a peer. The answer arrives on the loop. */
+    /** Queues a kernel's request to the store. The answer is delivered on the event loop. */
     default void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         throw new IllegalStateException("this node has no lease store");
     }
 
-    /** Says for how long the store has not answered, or has failed and why, or that it is too slow for the lease; null if it works. Thread-safe. */
+    /** Describes how the store is failing, silent, or too slow for the lease; null if it works. Thread-safe. */
     default @Nullable String problem() {
         return null;
     }
 
-    /** Says why a lease has ended that was not renewed; null without a store. Thread-safe. */
+    /** Describes why a lease expired without being renewed; null if there is no store. Thread-safe. */
     default @Nullable String whyNotRenewed() {
         return null;
     }
@@ -63,7 +63,7 @@ public interface StoreLink {
     /** Ends the use of the store after the present request, and drops the queued ones. May be called more than once. */
     default void abandon() {}
 
-    /** Waits for the end. Returns false if a request is still under way after {@code millis}. */
+    /** Waits until the store is no longer used. Returns false if a request is still running after {@code millis}. */
     default boolean awaitStop(long millis) throws InterruptedException {
         return true;
     }

@@ -31,18 +31,21 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the requests of kernels to the lease store, on a thread of its own: a store may need long, or a pool may have no free
- * connection. Requests that were queued meanwhile form a batch. From time to time it renews this candidate, and lists the others.
- * That upkeep lets requests pass: beside it, a leader still renews in time if each answer takes a quarter of its lease.
+ * Executes the kernels' requests to the lease store on a dedicated thread, because the store or its connection pool may
+ * block. Requests that are queued meanwhile form a batch.
+ *
+ * <p>The thread also performs a periodic <i>upkeep</i>: it renews this node's entry in the list of candidates, and
+ * reads that list. The upkeep yields to queued requests, so a leader still renews its lease in time if each answer
+ * takes a quarter of the lease.
  */
 public final class StoreThread implements StoreLink {
     private static final Log LOG = Log.of(StoreThread.class);
 
-    /** Further requests are dropped: the kernels send them again. */
+    /** The capacity of the queue. Further requests are dropped, and the kernels send them again. */
     private static final int MAX_QUEUED = 100_000;
 
     private static final long ONE_SECOND_NANOS = 1_000_000_000L;
-    /** The upkeep lets requests pass when it has had the thread for an eighth of the lease. */
+    /** The upkeep yields to queued requests after it has run for an eighth of the lease. */
     private static final int UPKEEP_TURNS_IN_LEASE = 8;
     /** How long a kernel may need to send the renewal that is due as soon as it gets an answer. */
     private static final long NEXT_REQUEST_MILLIS = 50;
@@ -54,13 +57,13 @@ public final class StoreThread implements StoreLink {
     private static final ElectionCodec CODEC = new ElectionCodec();
     private static final Request END = new Request("", null, answer -> {});
 
-    /** A request of a kernel. Without a change it ends the thread. */
+    /** A request of a kernel. A request without a change stops the thread. */
     private record Request(String election, @Nullable ChangeRow change, Consumer<byte[]> onAnswer) {
         boolean isEnd() {
             return change == null;
         }
 
-        /** Whether a later request makes this one needless: a read, or the same write. */
+        /** Whether a later request makes this one unnecessary, because this one only reads or both write the same. */
         boolean isReplacedBy(Request later) {
             return !later.isEnd()
                     && election.equals(later.election)
@@ -80,9 +83,9 @@ public final class StoreThread implements StoreLink {
     private volatile boolean started;
     /** Why the store could not be used the last time; null if it could. */
     private volatile @Nullable String failure;
-    /** Why elections have no row. The others go on. */
+    /** The store's reason for each election that it refuses. Other elections are not affected. */
     private final Map<String, String> refused = new ConcurrentHashMap<>();
-    /** Since when the store has owed a good answer; null if it owes none. */
+    /** Since when this node has been waiting for a successful answer; null if it is not waiting. */
     private volatile @Nullable Long waitingSinceNanos;
 
     /** How long the last answer took, from the start of its batch; 0 if none was needed since the last upkeep. */
@@ -93,16 +96,16 @@ public final class StoreThread implements StoreLink {
 
     private long batchSinceNanos;
     private long upkeepDueNanos;
-    /** Since when the upkeep has had the thread; null while it has not. */
+    /** Since when the upkeep has run without yielding; null while it is not running. */
     private @Nullable Long upkeepSinceNanos;
 
-    private boolean wasAsked;
+    private boolean hadRequest;
     private boolean hasEnded;
 
     /** Creates a thread with this name, and does not start it. */
     public StoreThread(String name, CandidateRegistration registration) {
         this.registration = registration;
-        this.thread = new SupervisedThread(name, this::next, this::failed);
+        this.thread = new SupervisedThread(name, this::runOnce, this::handleFailure);
         registration.session.yieldTo(this::yieldToRequests);
     }
 
@@ -127,7 +130,8 @@ public final class StoreThread implements StoreLink {
             ChangeRow change = (ChangeRow) CODEC.decode(message).body();
             Request request = new Request(election, change, onAnswer);
             Request last = unanswered.get(election);
-            // a kernel reads in case its request was lost. Here none is, and the read would delay the next renewal
+            // A kernel repeats a request as a read in case it was lost. This queue loses none, and the read would only
+            // delay the next renewal.
             boolean isRepeated =
                     change.next() == null && last != null && last.change().request() < change.request();
             if (!isRepeated && queue.offer(request)) {
@@ -189,13 +193,13 @@ public final class StoreThread implements StoreLink {
         return registration.hasPort;
     }
 
-    private void begin() {
+    private void markWaiting() {
         if (waitingSinceNanos == null) {
             waitingSinceNanos = NanoClock.nanos();
         }
     }
 
-    private void succeeded() {
+    private void recordSuccess() {
         failure = null;
         waitingSinceNanos = null;
     }
@@ -224,17 +228,17 @@ public final class StoreThread implements StoreLink {
         registration.leave();
     }
 
-    private boolean next() throws InterruptedException, RegistrationException {
+    private boolean runOnce() throws InterruptedException, RegistrationException {
         Request first = queue.poll(Math.max(0, upkeepDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
         try {
             if (first != null) {
-                carryOut(first, true);
+                execute(first, true);
             }
         } catch (IOException | RuntimeException e) {
-            failed(e);
+            handleFailure(e);
         }
         if (!hasEnded && !abandoned && NanoClock.nanos() - upkeepDueNanos >= 0) {
-            upkeep();
+            runUpkeep();
         }
         if (hasEnded || abandoned) {
             registration.leave();
@@ -243,19 +247,19 @@ public final class StoreThread implements StoreLink {
         return true;
     }
 
-    private void upkeep() throws RegistrationException {
-        answerNanos = wasAsked ? answerNanos : 0;
-        wasAsked = false;
+    private void runUpkeep() throws RegistrationException {
+        answerNanos = hadRequest ? answerNanos : 0;
+        hadRequest = false;
         upkeepSinceNanos = NanoClock.nanos();
-        begin();
+        markWaiting();
         try {
             Map<NodeId, Address> others = registration.renew(ownAddress, this::yieldToRequests);
             if (hasPort()) {
                 loop.execute(() -> onCandidates.accept(others));
             }
-            succeeded();
+            recordSuccess();
         } catch (IOException e) {
-            failed(e);
+            handleFailure(e);
         } finally {
             upkeepSinceNanos = null;
             upkeepDueNanos = NanoClock.nanos() + registration.interval().toNanos();
@@ -263,8 +267,8 @@ public final class StoreThread implements StoreLink {
     }
 
     /**
-     * Lets requests pass between two steps of the upkeep, on its connection. The renewal after one that had to wait is due at once, and
-     * must not wait too.
+     * Executes queued requests between two steps of the upkeep, on its connection. After a delayed renewal the next one
+     * is due at once, so this waits briefly for that request too.
      */
     private void yieldToRequests() throws IOException {
         Long since = upkeepSinceNanos;
@@ -276,39 +280,39 @@ public final class StoreThread implements StoreLink {
             return;
         }
         upkeepSinceNanos = null;
-        carryOut(waiting, false);
+        execute(waiting, false);
         try {
             Request following = queue.poll(NEXT_REQUEST_MILLIS, TimeUnit.MILLISECONDS);
             if (following != null) {
-                carryOut(following, false);
+                execute(following, false);
             }
         } catch (InterruptedException e) {
-            failed(e);
+            handleFailure(e);
         }
         if (hasEnded || abandoned) {
             throw new IOException("this node stops");
         }
         upkeepSinceNanos = NanoClock.nanos();
-        begin();
+        markWaiting();
     }
 
-    /** Carries out a request and all that are queued when there is a connection for it. */
-    private void carryOut(Request first, boolean needsConnection) throws IOException {
+    /** Executes a request, together with all requests that are queued by the time a connection is available. */
+    private void execute(Request first, boolean needsConnection) throws IOException {
         List<Request> batch = new ArrayList<>(List.of(first));
         LeaseStore.Operations all = () -> {
             queue.drainTo(batch);
-            carryOut(batch);
+            execute(batch);
         };
         try {
             if (!first.isEnd()) {
                 batchSinceNanos = NanoClock.nanos();
-                begin();
+                markWaiting();
                 if (needsConnection) {
                     registration.session.batch(all);
                 } else {
                     all.run();
                 }
-                succeeded();
+                recordSuccess();
             }
         } catch (IOException | RuntimeException e) {
             // whether the present request has changed the row is unknown
@@ -319,7 +323,7 @@ public final class StoreThread implements StoreLink {
         }
     }
 
-    private void carryOut(List<Request> batch) throws IOException {
+    private void execute(List<Request> batch) throws IOException {
         for (int i = 0; i < batch.size() && !abandoned; i++) {
             Request request = batch.get(i);
             boolean isNeeded = !request.isEnd()
@@ -330,7 +334,7 @@ public final class StoreThread implements StoreLink {
         }
     }
 
-    /** Returns the row after a request. While this process is no candidate, it only reads or releases. */
+    /** Executes one request and returns the resulting row. An unlisted process may only read or release the row. */
     private @Nullable RegisterRow change(String election, ChangeRow change) throws IOException {
         RegisterRow next = change.next();
         try {
@@ -339,7 +343,7 @@ public final class StoreThread implements StoreLink {
                     : registration.session.compareAndSet(election, toRecord(change.expected()), toRecord(next));
             refused.remove(election);
             if (next != null && next.holder() != null && now.equals(toRecord(next))) {
-                registration.holdsLease();
+                registration.recordLeaseRenewal();
             }
             NodeId holder = now.holder() == 0 ? null : NodeId.of(now.holder());
             return new RegisterRow(now.token(), holder, now.identity(), now.version());
@@ -365,7 +369,7 @@ public final class StoreThread implements StoreLink {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
             answerNanos = NanoClock.nanos() - batchSinceNanos;
-            wasAsked = true;
+            hadRequest = true;
             loop.execute(() -> {
                 unanswered.remove(request.election(), request);
                 request.onAnswer().accept(CODEC.encode(answer));
@@ -373,7 +377,7 @@ public final class StoreThread implements StoreLink {
         }
     }
 
-    private void failed(Throwable e) {
+    private void handleFailure(Throwable e) {
         if (e instanceof InterruptedException) {
             LOG.warn("the thread for the lease store was interrupted, and goes on");
         } else if (e instanceof IOException || e instanceof RuntimeException) {
