@@ -169,7 +169,7 @@ public class Drill {
         seen.forEach((slot, times) -> late.add(Duration.between(slot, times.get(0))));
         late.sort(null);
         System.out.println(
-                "| slots | missed | taken twice | leader killed | rolling deployments | late, median | late, at most |");
+                "| scheduled runs | missed | run twice | leader kills | rolling deployments | median delay | longest delay |");
         System.out.println("|---|---|---|---|---|---|---|");
         System.out.printf(
                 "| %d | %d | %d | %d | %d | %d ms | %.1f s |%n",

@@ -11,7 +11,7 @@
 scenario=${1:?usage: sbatch --array=0-99 slurm-array.sh SCENARIO DIRECTORY}
 results=${2:?usage: sbatch --array=0-99 slurm-array.sh SCENARIO DIRECTORY}
 if [ "${SLURM_ARRAY_TASK_MIN:-0}" -ne 0 ]; then
-    echo "the array must begin at 0, like --array=0-99" >&2
+    echo "the job array must begin at 0, as in --array=0-99" >&2
     exit 2
 fi
 shards=$((SLURM_ARRAY_TASK_MAX + 1))

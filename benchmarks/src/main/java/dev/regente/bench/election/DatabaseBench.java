@@ -69,10 +69,10 @@ public final class DatabaseBench extends Measurement {
         requireBetween("--minutes", minutes, 0.01, 10_000);
         report.begin(
                 "Chaos with a database",
-                "Every few seconds, one fault begins and lasts 0.5 to 4 seconds. *Violations* are tokens"
-                        + " that were given twice, writes of an older token after those of a newer one in a guarded table, and, at leased,"
-                        + " times at which two instances led.");
-        report.columns("instances | level | faults | leads | guarded writes | violations");
+                "Every few seconds, one fault begins and lasts 0.5 to 4 seconds. *Violations* counts"
+                        + " tokens that were issued twice, writes to a guarded table with a stale token, and, at the safety"
+                        + " level leased, intervals with two leaders at once.");
+        report.columns("instances | level | faults | leaders elected | guarded writes | violations");
         boolean held = true;
         for (int size : sizes) {
             for (String level : levels) {

@@ -61,10 +61,11 @@ public final class ElectionsBench extends Measurement {
         NodePrograms programs = NodePrograms.of(options);
         report.begin(
                 "Many elections",
-                "Each node takes part in all elections, and the leaders are spread over the nodes. The cost of an idle"
-                        + " node is a mean: processor time, bytes written to sockets (none to disk), resident memory. It"
-                        + " is that of a new process: later it falls (`bench rest`). Then the node with most leads is killed:"
-                        + " milliseconds until the survivors agree on new leaders, for half of its elections and for all.");
+                "Each node takes part in all elections, and the leaders are spread over the nodes. The table first shows the"
+                        + " mean cost of an idle node: processor time, bytes written to sockets (it writes none to disk) and"
+                        + " resident memory. The processes are new; their cost falls as they warm up (see `bench rest`)."
+                        + " Then the node that leads most elections is killed. The other columns are the milliseconds until"
+                        + " the survivors agree on new leaders for *half* of its elections, and for *all* of them.");
         report.columns("level | nodes | elections | CPU ms/s | bytes/s | resident MiB | trials"
                 + " | half: median | p99 | max | all: median | p99 | max");
         boolean held = true;

@@ -90,7 +90,7 @@ public final class FailoverBench extends Measurement {
                     : KubernetesFailover.measure(failover, report, newDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
-            String title = libraries.isEmpty() ? "Fail-over" : "Fail-over beside other libraries";
+            String title = libraries.isEmpty() ? "Failover" : "Failover compared with other libraries";
             report.begin(title, OtherLibraries.preparation(libraries), explanation());
             report.columns("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
                     + " | all: median | p99 | max | changed again within 0.5 s | failed");
@@ -112,8 +112,9 @@ public final class FailoverBench extends Measurement {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
         boolean bare = libraries.isEmpty() || floor || modes.contains("floor");
         return "Milliseconds from the signal" + (handOffs ? " or request" : "")
-                + " until a *majority* of the running nodes, and *all* of them, report the same new leader. *stop* is an"
-                + " orderly end (SIGTERM)" + (handOffs ? "; at a *hand-off* no process ends." : ".")
+                + " until a *majority* of the running nodes, and *all* of them, report the same new leader. *stop* is a"
+                + " graceful shutdown (SIGTERM)"
+                + (handOffs ? "; a *hand-off* transfers the leadership without stopping a process." : ".")
                 + (bare
                         ? " *Bare programs* only send the same messages and make the same writes: the minimum for this"
                                 + " machine and disk."
@@ -224,7 +225,7 @@ public final class FailoverBench extends Measurement {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
-        report.line("\nMedians of *all*, and their ratio (x) to the bare programs.");
+        report.line("\nMedian milliseconds until all nodes agree, and the ratio (x) of each to the bare programs.");
         report.columns(
                 "algorithm | level | nodes | failure | bare programs | Regente | x | embedded, no JVM options | x"
                         + (withOwn ? " | own program | x" : ""));
@@ -262,10 +263,10 @@ public final class FailoverBench extends Measurement {
                 .toList();
         if (!paused.isEmpty()) {
             report.line(
-                    "\nAfter the pause: milliseconds until the old leader reported the end of its lead, and the results of"
+                    "\nAfter the pause: milliseconds until the old leader reported that it no longer leads, and the results of"
                             + " its first `isLeader()`.");
             report.columns(
-                    "algorithm | level | nodes | trials | median | p99 | max | first results seen | of them true");
+                    "algorithm | level | nodes | trials | median | p99 | max | isLeader() results | wrongly true");
             paused.forEach(each -> report.row(
                     "%s | %s | %d | %d | %s | %d | %d",
                     each.kind.program(),

@@ -21,7 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rest",
         header = "Measures what idle nodes cost.",
-        description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.")
+        description = "Measures the processor time and memory of idle nodes, compared with an idle JVM and with"
+                + " minimal programs that only send heartbeats.")
 public final class IdleBench extends Measurement {
     private static final String BARE = "bare heartbeat";
     private static final String IDLE = "idle JVM";
@@ -57,7 +58,7 @@ public final class IdleBench extends Measurement {
         int size = options.requireSingleSize();
         NodePrograms programs = NodePrograms.of(options);
         report.begin(
-                "At rest",
+                "Cost of idle nodes",
                 "All groups ran at the same time, with the same JVM options. *Bare heartbeat* programs only send the same"
                         + " heartbeats. Processor time is the mean of a group's processes.");
         Map<String, NodeCluster> groups = new LinkedHashMap<>();

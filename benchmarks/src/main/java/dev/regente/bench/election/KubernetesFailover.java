@@ -39,10 +39,11 @@ final class KubernetesFailover {
                 new OtherLibraries(failover.programs(), failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
             return failover.measure(
                     report,
-                    "Fail-over on Kubernetes Leases",
+                    "Failover on Kubernetes Leases",
                     "requests",
-                    "*Requests* is how many for Leases reach the API server in a minute without failures, by its own"
-                            + " metrics, which include its own few. The run leaves " + name + "-* among " + leases
+                    "*Requests* is the number of Lease requests in a minute without failures. It comes from the API"
+                            + " server's metrics, and includes the few requests that the server makes itself. The run does"
+                            + " not delete the Leases " + name + "-* that it creates among " + leases
                             + ".",
                     variants,
                     others,

@@ -22,7 +22,7 @@ final class LeadHistory {
     synchronized void recordElection(String process, long token) {
         String earlier = holders.putIfAbsent(token, process);
         if (earlier != null && !earlier.equals(process)) {
-            violations.add("token " + token + " was given to " + earlier + " and to " + process);
+            violations.add("token " + token + " was issued twice: to process " + earlier + " and to " + process);
         }
     }
 

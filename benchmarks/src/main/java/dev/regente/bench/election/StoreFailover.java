@@ -49,10 +49,10 @@ record StoreFailover(
                 OtherLibraries others = new OtherLibraries(programs, libraries, database.url())) {
             return measure(
                     report,
-                    "Fail-over with a database",
+                    "Failover with a database",
                     "statements",
-                    "*Statements* is how many reach the database in a minute without failures, from all instances"
-                            + " together; BEGIN, COMMIT, SET and the checks of the pool do not count.",
+                    "*Statements* is the number of SQL statements that all instances send in a minute without"
+                            + " failures, not counting BEGIN, COMMIT, SET and the pool's connection checks.",
                     List.of(new Variant("", database.url(), "bench")),
                     others,
                     database.countStatements());

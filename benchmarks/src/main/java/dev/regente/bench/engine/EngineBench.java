@@ -79,14 +79,14 @@ public final class EngineBench implements Callable<Integer> {
             throw new IllegalArgumentException("--seconds must be more than 0 and at most 600, not " + seconds);
         }
         report = Report.of(spec, null);
-        report.begin("The engine: events a second and memory", """
+        report.begin("The simulator: events per second and memory", """
                 An event is a timer or a message that a kernel handled, on one thread. *By CPU* uses the processor time of the whole
                 process, with the JVM's compiler and garbage collector.
 
                 - **Heartbeats**: every node sends one to the first node every 100 ms.
                 - **Bare heap**: only a `java.util.PriorityQueue` with records and a rolling hash, measured alternately with the engine.
-                - **Faults**: 1 % loss, doubled, late and reordered messages, drifting clocks; every 100 ms a crash, a pause and
-                  a cut; all choices recorded.
+                - **Faults**: 1 % loss, duplicated, late and reordered messages, drifting clocks; every 100 ms a crash, a pause and
+                  a broken link; all random choices are recorded.
                 - **One long run**: its speed and heap should stay constant.""");
         report.columns("what | events | million per second | by CPU | relative to the bare heap | heap in use");
         measureHeartbeats();

@@ -27,7 +27,7 @@ class LeadHistoryTest {
     void tokenOfTwoProcessesIsFound() {
         history.recordElection("1.1", 7);
         history.recordElection("1.2", 7);
-        assertThat(history.violations(false)).containsExactly("token 7 was given to 1.1 and to 1.2");
+        assertThat(history.violations(false)).containsExactly("token 7 was issued twice: to process 1.1 and to 1.2");
     }
 
     /** The reports of one process may come after those of another one, and a long lead may contain several others. */
