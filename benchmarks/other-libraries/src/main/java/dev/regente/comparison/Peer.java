@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** One measured node: its arguments, and the events that it prints for the benchmark. Every program takes the arguments
- * {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY HEARTBEAT-MS TIMEOUT-MS}. */
+/**
+ * One measured node: its arguments, and the events that it prints for the benchmark. Every program takes the arguments
+ * {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY HEARTBEAT-MS TIMEOUT-MS}.
+ */
 record Peer(int id, List<String> addresses, String directory, int heartbeatMillis, int timeoutMillis) {
 
     static Peer of(String[] args) {

@@ -24,11 +24,11 @@ import java.util.concurrent.locks.LockSupport;
  * A baseline node that shows the minimal cost of a failover in Java on this machine and disk. It performs the same message
  * rounds and disk writes as a real node, on one thread. It has no safety checks, and does not survive a second failure.
  *
- * <p>The successor of a leader is the highest other node. When a leader is killed, its successor asks the others and
- * writes a block to disk. Then, or at once if the leader asked it to take over, a majority writes and answers one more
- * message. A line on standard input or SIGTERM makes a leader transfer its leadership.
+ * <p>The successor of a leader is the highest other node. When a leader is killed, its successor runs three rounds: a
+ * pre-vote, a vote that each node writes to disk, and a confirmation. A leadership transfer skips the pre-vote. A line on
+ * standard input or SIGTERM makes a leader transfer its leadership.
  *
- * <p>Arguments: own id, all addresses as {@code 1=host:port,2=...}, the file to write to, milliseconds between the
+ * <p>Arguments: the id of this node, all addresses as {@code 1=host:port,2=...}, the file to write to, milliseconds between the
  * heartbeats of the leader or 0. Prints {@code leader} lines as {@code regente node} does.
  */
 public final class BareNode {

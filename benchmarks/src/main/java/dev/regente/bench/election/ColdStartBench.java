@@ -35,7 +35,7 @@ public final class ColdStartBench extends Measurement {
                 "Milliseconds from the start of the last process until all nodes report the same leader, including the"
                         + " start of launcher and JVM.");
         report.columns("level | nodes | trials | median | p99 | max | failed");
-        boolean held = true;
+        boolean passed = true;
         for (String level : options.levels) {
             Timings times = new Timings();
             for (int trial = 0; trial < trials; trial++) {
@@ -51,8 +51,8 @@ public final class ColdStartBench extends Measurement {
                 }
             }
             report.row("%s | %d | %d | %s | %d", level, size, times.size(), times.cells(), trials - times.size());
-            held &= times.size() == trials;
+            passed &= times.size() == trials;
         }
-        return held;
+        return passed;
     }
 }

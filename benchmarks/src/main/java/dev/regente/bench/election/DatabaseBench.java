@@ -73,13 +73,13 @@ public final class DatabaseBench extends Measurement {
                         + " tokens that were issued twice, writes to a guarded table with a stale token, and, at the safety"
                         + " level leased, intervals with two leaders at once.");
         report.columns("instances | level | faults | leaders elected | guarded writes | violations");
-        boolean held = true;
+        boolean passed = true;
         for (int size : sizes) {
             for (String level : levels) {
-                held &= run(report, size, level);
+                passed &= run(report, size, level);
             }
         }
-        return held;
+        return passed;
     }
 
     private boolean run(Report report, int size, String level) throws IOException, InterruptedException {

@@ -29,7 +29,7 @@ import java.util.concurrent.locks.LockSupport;
  * A process of {@link DatabaseBench}, which shares only a database with the others. It polls whether it is the leader, and
  * prints {@code lead TOKEN FROM UNTIL} for each interval in which it was. As the leader it writes its token to a guarded table.
  *
- * <p>Arguments: the URL of the database, level, lease in milliseconds.
+ * <p>Arguments: the JDBC URL of the database, the safety level, and the lease in milliseconds.
  */
 public final class DatabaseNode {
     /** The table with the tokens of all writes, in their order. */

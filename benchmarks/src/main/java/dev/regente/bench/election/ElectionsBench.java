@@ -68,7 +68,7 @@ public final class ElectionsBench extends Measurement {
                         + " the survivors agree on new leaders for *half* of its elections, and for *all* of them.");
         report.columns("level | nodes | elections | CPU ms/s | bytes/s | resident MiB | trials"
                 + " | half: median | p99 | max | all: median | p99 | max");
-        boolean held = true;
+        boolean passed = true;
         List<Cost> costs = new ArrayList<>();
         for (String level : options.levels) {
             for (int count : counts) {
@@ -87,7 +87,7 @@ public final class ElectionsBench extends Measurement {
                             && runTrial(cluster, count, half, all)) {
                         // the trial in the condition adds its time to the results
                     }
-                    held &= all.size() == trials;
+                    passed &= all.size() == trials;
                     report.row(
                             "%s | %d | %d | %.2f | %.0f | %.1f | %d | %s | %s",
                             level,
@@ -105,22 +105,22 @@ public final class ElectionsBench extends Measurement {
         if (counts.size() > 1) {
             reportCostPerElection(report, costs);
         }
-        return held;
+        return passed;
     }
 
     private void reportCostPerElection(Report report, List<Cost> costs) {
         report.line("\nCost of each additional election for an idle node, from the smallest to the largest number:");
         report.columns("level | CPU µs/s | bytes/s | KiB");
         for (int i = 0; i < costs.size(); i += counts.size()) {
-            Cost least = costs.get(i);
-            Cost most = costs.get(i + counts.size() - 1);
-            double more = most.count() - least.count();
+            Cost smallest = costs.get(i);
+            Cost largest = costs.get(i + counts.size() - 1);
+            double additionalElections = largest.count() - smallest.count();
             report.row(
                     "%s | %.1f | %.2f | %.1f",
-                    least.level(),
-                    (most.mean().cpuMillis() - least.mean().cpuMillis()) * 1000 / more,
-                    (most.mean().bytes() - least.mean().bytes()) / more,
-                    (most.mean().residentMib() - least.mean().residentMib()) * 1024 / more);
+                    smallest.level(),
+                    (largest.mean().cpuMillis() - smallest.mean().cpuMillis()) * 1000 / additionalElections,
+                    (largest.mean().bytes() - smallest.mean().bytes()) / additionalElections,
+                    (largest.mean().residentMib() - smallest.mean().residentMib()) * 1024 / additionalElections);
         }
     }
 
@@ -138,9 +138,9 @@ public final class ElectionsBench extends Measurement {
         if (!awaitAgreement(cluster, count, victim)) {
             return false;
         }
-        List<Integer> rest = cluster.nodesExcept(victim);
+        List<Integer> survivors = cluster.nodesExcept(victim);
         Timings each = new Timings();
-        led.forEach(election -> each.addNanos(cluster.nanosToAgree(election, rest, rest.size(), before)));
+        led.forEach(election -> each.addNanos(cluster.nanosToAgree(election, survivors, survivors.size(), before)));
         half.add(each.quantile(0.5));
         all.add(each.quantile(1));
         cluster.processes().start(victim);

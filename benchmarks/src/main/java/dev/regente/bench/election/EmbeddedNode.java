@@ -21,8 +21,10 @@ import java.util.concurrent.CountDownLatch;
 /**
  * A program that embeds the library as the guide shows it, and prints each change of the leader as a line of JSON.
  *
- * <p>Arguments: own id, all addresses, the data directory, algorithm, level, number of named elections; heartbeat, timeout
- * and lease in milliseconds. To use a lease store, pass its URL instead of the addresses, and the cluster name instead of
+ * <p>Arguments: the node id, all addresses, the data directory, the algorithm, the safety level, the number of named
+ * elections, and then heartbeat, timeout and lease in milliseconds.
+ *
+ * <p>To use a lease store, pass its URL instead of the addresses, and the cluster name instead of
  * the directory. The program then reports only its own leadership, because the store assigns the node numbers, which do
  * not match the ids of the processes.
  */

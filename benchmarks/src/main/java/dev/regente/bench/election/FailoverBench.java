@@ -107,7 +107,10 @@ public final class FailoverBench extends Measurement {
         }
     }
 
-    /** Returns the text above the first table. Omits hand-offs and bare programs if other libraries are measured without them. */
+    /**
+     * Returns the text above the first table. A comparison with other libraries explains leadership transfers and bare
+     * programs only if it measures them.
+     */
     private String explanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
         boolean bare = libraries.isEmpty() || floor || modes.contains("floor");
@@ -259,7 +262,7 @@ public final class FailoverBench extends Measurement {
     private static void reportPausedLeaders(Report report, List<List<FailoverTrials>> groups) {
         List<FailoverTrials> paused = groups.stream()
                 .flatMap(List::stream)
-                .filter(each -> each.noticed.size() > 0)
+                .filter(each -> each.stepDownTimes.size() > 0)
                 .toList();
         if (!paused.isEmpty()) {
             report.line(
@@ -272,10 +275,10 @@ public final class FailoverBench extends Measurement {
                     each.kind.program(),
                     each.kind.level(),
                     each.kind.nodes(),
-                    each.noticed.size(),
-                    each.noticed.cells(),
-                    each.answers,
-                    each.wrongAnswers));
+                    each.stepDownTimes.size(),
+                    each.stepDownTimes.cells(),
+                    each.probeResults,
+                    each.wrongProbeResults));
         }
     }
 }

@@ -52,7 +52,7 @@ final class FailoverTrials implements AutoCloseable {
     final SlowTrials slow = new SlowTrials();
 
     /** Times until a resumed leader reported that it no longer leads. */
-    final Timings noticed = new Timings();
+    final Timings stepDownTimes = new Timings();
 
     /** Trials after which a node reported yet another leader within half a second. */
     int changedAgain;
@@ -61,9 +61,9 @@ final class FailoverTrials implements AutoCloseable {
     int failed;
 
     /** How many resumed leaders reported a result of {@code isLeader()}, and how many of those were wrongly true. */
-    int answers;
+    int probeResults;
 
-    int wrongAnswers;
+    int wrongProbeResults;
 
     private final ClusterFactory clusterFactory;
     private final Consumer<String> warn;
@@ -111,7 +111,7 @@ final class FailoverTrials implements AutoCloseable {
     boolean passed(int trials) {
         return failed == 0
                 && all.size() == trials
-                && (wrongAnswers == 0 || !kind.level().equals("leased"));
+                && (wrongProbeResults == 0 || !kind.level().equals("leased"));
     }
 
     @Override
@@ -174,21 +174,21 @@ final class FailoverTrials implements AutoCloseable {
     private boolean resume(int old) throws IOException, InterruptedException {
         long before = System.nanoTime();
         cluster.processes().resume(old);
-        if (!cluster.await(() -> nanosUntilNoticed(old, before) >= 0, Duration.ofSeconds(20))) {
+        if (!cluster.await(() -> nanosUntilStepDown(old, before) >= 0, Duration.ofSeconds(20))) {
             return false;
         }
-        noticed.addNanos(nanosUntilNoticed(old, before));
+        stepDownTimes.addNanos(nanosUntilStepDown(old, before));
         // the node prints the result of isLeader() on another thread, so it may come later
         cluster.await(() -> firstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
         firstProbeResult(old, before).ifPresent(answer -> {
-            answers++;
-            wrongAnswers += answer.leader() == old ? 1 : 0;
+            probeResults++;
+            wrongProbeResults += answer.leader() == old ? 1 : 0;
         });
         return true;
     }
 
     /** Returns how long after {@code since} the old leader reported that it no longer leads; negative if it has not yet. */
-    private long nanosUntilNoticed(int old, long since) {
+    private long nanosUntilStepDown(int old, long since) {
         return cluster.findFirstReport(0, old, since, report -> report.leader() != old)
                 .map(report -> report.nanos() - since)
                 .orElse(-1L);

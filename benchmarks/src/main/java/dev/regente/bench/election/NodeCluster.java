@@ -188,18 +188,18 @@ final class NodeCluster implements AutoCloseable {
         return true;
     }
 
-    /** Returns how long after {@code since} {@code need} of the nodes agreed on the first node's current leader. */
-    synchronized long nanosToAgree(int election, List<Integer> nodes, int need, long since) {
+    /** Returns the time from {@code since} until {@code required} nodes reported the first node's current leader. */
+    synchronized long nanosToAgree(int election, List<Integer> nodes, int required, long since) {
         List<Report> theirs = reports.get(election).stream()
                 .filter(report -> nodes.contains(report.node()))
                 .toList();
-        return firstAgreement(theirs, need, leader(election, nodes.get(0)), since)
+        return firstAgreement(theirs, required, leader(election, nodes.get(0)), since)
                         .orElseThrow()
                 - since;
     }
 
-    /** Returns the first time, not before {@code since}, at which {@code need} nodes had last reported this leader. */
-    static OptionalLong firstAgreement(List<Report> reports, int need, int leader, long since) {
+    /** Returns the first time, not before {@code since}, at which {@code required} nodes had last reported this leader. */
+    static OptionalLong firstAgreement(List<Report> reports, int required, int leader, long since) {
         Map<Integer, Integer> latest = new HashMap<>();
         return reports.stream()
                 .sorted(Comparator.comparingLong(Report::nanos))
@@ -208,7 +208,7 @@ final class NodeCluster implements AutoCloseable {
                     long agree = latest.values().stream()
                             .filter(each -> each == leader)
                             .count();
-                    return agree >= need && report.nanos() >= since;
+                    return agree >= required && report.nanos() >= since;
                 })
                 .mapToLong(Report::nanos)
                 .findFirst();

@@ -81,11 +81,11 @@ record StoreFailover(
                 "Milliseconds from the signal until another instance leads. " + meaning);
         report.columns("program | level | instances | failure | trials | median | p99 | max"
                 + " | changed again within 0.5 s | failed | " + counted);
-        boolean held = true;
+        boolean passed = true;
         for (FailoverTrials each : createTrials(variants, others)) {
-            held &= run(report, each, counter) || libraries.contains(each.kind.program());
+            passed &= run(report, each, counter) || libraries.contains(each.kind.program());
         }
-        return held;
+        return passed;
     }
 
     private List<FailoverTrials> createTrials(List<Variant> variants, OtherLibraries others) throws IOException {

@@ -4,9 +4,8 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * A minimal event loop, the baseline for {@link EngineBench}. It simulates the same heartbeats with a binary
- * heap of records, and a rolling hash of time, node, kind and
- * content. It has no kernels, faults, checks or choices.
+ * A minimal event loop, the baseline for {@link EngineBench}. It simulates the same heartbeats with only a priority
+ * queue of events and a rolling hash over them. It has no kernels, faults, property checks or random choices.
  */
 final class BareLoop {
     private static final long INTERVAL = 100_000_000;

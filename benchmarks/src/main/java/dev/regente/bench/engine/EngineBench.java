@@ -57,7 +57,7 @@ public final class EngineBench implements Callable<Integer> {
      *
      * @param perSecond events per second of elapsed time
      * @param perCpuSecond events per second of processor time of the whole process
-     * @param ratio {@code perCpuSecond} relative to the bare heap with as many nodes; 0 if there is none
+     * @param ratio {@code perCpuSecond} relative to a {@link BareLoop} with as many nodes; 0 if that was not measured
      * @param bytes heap in use at the end, after a garbage collection
      */
     private record Row(String name, long events, double perSecond, double perCpuSecond, double ratio, long bytes) {}
@@ -170,14 +170,14 @@ public final class EngineBench implements Callable<Integer> {
         return measureRate(() -> runChunk(simulation), seconds);
     }
 
-    /** Repeats {@code piece}, which returns its number of events, until the time is over or it returns 0. */
-    private static Rate measureRate(LongSupplier piece, double seconds) {
+    /** Repeats {@code chunk}, which returns its number of events, until the time is over or it returns 0. */
+    private static Rate measureRate(LongSupplier chunk, double seconds) {
         long events = 0;
         long cpu = processorNanos();
         long start = System.nanoTime();
         long more = 1;
         while (more > 0 && System.nanoTime() - start < seconds * 1e9) {
-            more = piece.getAsLong();
+            more = chunk.getAsLong();
             events += more;
         }
         return new Rate(events, System.nanoTime() - start, Math.max(1, processorNanos() - cpu));

@@ -9,8 +9,9 @@ import dev.regente.sim.core.Program;
 import java.util.List;
 
 /**
- * A ring in which every node sends its number to the next, and forwards numbers larger than its own. The ids grow in
- * the direction of travel, so that only the largest goes around: 2 n - 1 messages.
+ * A workload for {@link EngineBench}: a ring in which every node sends its id to the next node, and forwards ids larger
+ * than its own. The ids grow in the direction of travel, so only the largest goes all the way around, and n nodes send
+ * 2n - 1 messages.
  */
 record RingProgram(int nodes) implements Program {
 

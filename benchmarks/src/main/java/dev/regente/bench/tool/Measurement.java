@@ -45,14 +45,14 @@ public abstract class Measurement implements Callable<Integer> {
     public final Integer call() throws IOException, InterruptedException {
         Report report = Report.of(spec, baseDirectory());
         try {
-            boolean held = measure(report);
+            boolean passed = measure(report);
             report.end(out);
-            if (held) {
+            if (passed) {
                 for (Path directory : directories) {
                     Directories.delete(directory);
                 }
             }
-            return held ? ExitCode.OK : ExitCode.SOFTWARE;
+            return passed ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
             throw new IOException(e.getMessage() + (directories.isEmpty() ? "" : "; logs are in " + directories), e);
         }
@@ -68,11 +68,11 @@ public abstract class Measurement implements Callable<Integer> {
         return Files.createDirectories(dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir);
     }
 
-    /** Throws if the value of an option is less than {@code least} or greater than {@code most}. */
-    public static void requireBetween(String option, double value, double least, double most) {
-        if (!(value >= least && value <= most)) {
-            throw new IllegalArgumentException(option + " must be between " + formatNumber(least) + " and "
-                    + formatNumber(most) + ", not " + formatNumber(value));
+    /** Throws if the value of an option is less than {@code min} or greater than {@code max}. */
+    public static void requireBetween(String option, double value, double min, double max) {
+        if (!(value >= min && value <= max)) {
+            throw new IllegalArgumentException(option + " must be between " + formatNumber(min) + " and "
+                    + formatNumber(max) + ", not " + formatNumber(value));
         }
     }
 
@@ -88,7 +88,7 @@ public abstract class Measurement implements Callable<Integer> {
                 .get(results.size() / 2);
     }
 
-    /** Prints a warning about a failure that the table only counts. */
+    /** Prints a warning to standard error, such as the reason of a failed trial. */
     protected final void warn(String text) {
         spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text);
         spec.commandLine().getErr().flush();

@@ -106,7 +106,7 @@ public final class PostgresServer implements AutoCloseable {
         return statements::sum;
     }
 
-    /** Whether a line of the server's log has a statement that counts. */
+    /** Returns whether a line of the server's log records a statement that {@link #countStatements} counts. */
     static boolean isStatement(String line) {
         return STATEMENT.matcher(line).find();
     }

@@ -21,7 +21,7 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
     /** The mean of several processes: processor time and bytes per second, memory and threads at the end. */
     public record Mean(double cpuMillis, double bytes, double residentMib, double threads) {}
 
-    /** Returns what a process has used until now. */
+    /** Returns the resources that a process has used so far. */
     public static ProcessCost of(ProcessHandle process) {
         Duration cpu = process.info()
                 .totalCpuDuration()
@@ -38,7 +38,7 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
                 readProcField(io, "wchar:"));
     }
 
-    /** Returns what these processes used between two measurements of each, in the same order. */
+    /** Returns the mean usage between two measurements. Both lists must have the same processes in the same order. */
     public static Mean mean(List<ProcessCost> before, List<ProcessCost> after) {
         return new Mean(
                 meanPerSecond(before, after, cost -> cost.cpu.toNanos() / 1e6),

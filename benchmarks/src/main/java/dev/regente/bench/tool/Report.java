@@ -9,7 +9,7 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** A Markdown page of results: each line is printed at once, and kept for a file. */
+/** The results of a benchmark as a Markdown page. Each line is printed at once, and kept so that the page can be saved. */
 public final class Report {
     private static final String SECTION = "\n## ";
 

@@ -14,7 +14,7 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Writes an invoice at each slot of its schedule, on the instance that leads at that time. */
+/** Writes an invoice at each scheduled time, on the instance that is the leader at that time. */
 @Component
 public class Invoices {
     private final LeaderElection election;

@@ -36,8 +36,10 @@ import org.openqa.selenium.logging.LogType;
 public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /** A script that suppresses clicks which miss the target element. {@code endClick} returns whether a click has hit
-     * the target; a click on an {@code option} always counts as a hit. */
+    /**
+     * A script that suppresses clicks which miss the target element. {@code endClick} returns whether a click has hit
+     * the target; a click on an {@code option} always counts as a hit.
+     */
     private static final String WATCH_CLICK = """
             const element = arguments[0], watch = new AbortController();
             let hit = element.matches('option');
@@ -62,7 +64,7 @@ public final class Browser {
     }
 
     /**
-     * Returns the browser in the state of a new visitor: one empty tab, nothing stored, the screen of a desktop.
+     * Returns the browser in the state of a new visitor: one empty tab, empty storage, and a desktop window.
      *
      * @param language the language that the browser requests from pages, like {@code pt-BR}
      */
@@ -72,8 +74,8 @@ public final class Browser {
         return browser;
     }
 
-    /** Leaves all pages: an animation on a page would take processor time from tests that need no browser. */
-    static synchronized void leavePages() {
+    /** Closes all pages, because an animation on a page would take processor time from tests that need no browser. */
+    static synchronized void closePages() {
         SHARED.values().forEach(Browser::reset);
     }
 
@@ -97,25 +99,25 @@ public final class Browser {
         consoleErrors();
     }
 
-    /** Sets the screen of a desktop. */
+    /** Switches to a desktop window of the default size, without touch input. */
     public void desktop() {
         driver.executeCdpCommand("Emulation.clearDeviceMetricsOverride", Map.of());
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", false));
         screen(1280, 1000);
     }
 
-    /** Sets the size of a desktop's screen. */
+    /** Resizes the browser's window, including its toolbars. */
     public void screen(int width, int height) {
         driver.manage().window().setSize(new Dimension(width, height));
         awaitLayout("innerWidth === " + width);
     }
 
-    /** Sets the touch screen of a phone. The window itself cannot be made that narrow. */
+    /** Emulates a phone with a touch screen. The browser's real window cannot be made that narrow. */
     public void phone() {
         phone(390, 844);
     }
 
-    /** Sets the touch screen of a phone of this size. */
+    /** Emulates a phone with a touch screen of this size. */
     public void phone(int width, int height) {
         emulate(width, height, true);
     }
@@ -165,7 +167,7 @@ public final class Browser {
                 find(css));
     }
 
-    /** Shows pages as they are printed, or as on a screen again. */
+    /** Turns the page's print styles on or off. */
     public void print(boolean printed) {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", printed ? "print" : ""));
     }
@@ -353,7 +355,7 @@ public final class Browser {
         return (Boolean) script("return document.documentElement.scrollWidth > document.documentElement.clientWidth");
     }
 
-    /** Ignores browser messages that contain one of these texts, until the next visitor. */
+    /** Ignores browser messages that contain one of these texts, until the next call of {@link #newVisitor}. */
     public void ignoreErrors(String... parts) {
         ignoredErrors = List.of(parts);
     }

@@ -12,7 +12,7 @@ public final class PageCleanupListener implements TestExecutionListener {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (test.isContainer() && test.getTags().contains(BROWSER)) {
-            Browser.leavePages();
+            Browser.closePages();
         }
     }
 }

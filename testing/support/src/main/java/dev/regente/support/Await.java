@@ -20,7 +20,7 @@ public final class Await {
     /**
      * Adds a report, such as the state of each node, to the message of every wait that fails in this JVM.
      *
-     * @return removes the report again
+     * @return an action that removes the report
      */
     public static Runnable reportOnFailure(Supplier<?> report) {
         REPORTS.add(report);
@@ -36,7 +36,7 @@ public final class Await {
     /** A condition to wait for. */
     @FunctionalInterface
     public interface Condition {
-        /** Returns whether it holds now. */
+        /** Returns whether the condition holds now. */
         boolean holds() throws Exception;
     }
 
@@ -50,7 +50,7 @@ public final class Await {
         await(condition, () -> what);
     }
 
-    /** Waits until the condition holds; after the limit, fails with the {@code description} of that moment. */
+    /** Waits until the condition holds; on a timeout, fails with the current value of {@code description}. */
     public static void await(Condition condition, Supplier<?> description) {
         long start = System.nanoTime();
         try {

@@ -13,22 +13,25 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
-/** Wraps a connection pool, numbers the JDBC calls that may reach the server, and fails or pauses those that a test has chosen. */
+/**
+ * Injects faults into the JDBC calls of a connection pool. The calls that may reach the database are numbered, and a test
+ * chooses by number which of them fail or pause.
+ */
 public final class FaultyDataSource {
     private static final Set<String> NUMBERED =
             Set.of("getConnection", "execute", "executeQuery", "executeUpdate", "commit", "rollback", "setAutoCommit");
 
-    /** What happens to a chosen call. A chosen {@code getConnection} that does not pause always fails before it is carried out. */
+    /** The fault to inject into a call. For {@code getConnection}, every fault but a pause refuses the connection. */
     public enum Fault {
-        /** It throws, and is not carried out. */
+        /** The call throws without being executed. */
         ERROR_BEFORE,
-        /** It is carried out and then throws; the connection stays usable. */
+        /** The call is executed and then throws; the connection stays usable. */
         ERROR_AFTER,
-        /** It is carried out, and the connection breaks before the answer. */
+        /** The call is executed, but the connection breaks before the reply arrives. */
         LOST_ANSWER,
         /** The database rolls the transaction back, as after a deadlock. */
         ABORTED,
-        /** It waits until {@link #reset}, and so do the calls of all other threads, as in a paused process. */
+        /** The call blocks until {@link #reset}, and so do the calls of all other threads, as in a paused process. */
         PAUSE
     }
 
@@ -79,7 +82,7 @@ public final class FaultyDataSource {
         pause.countDown();
     }
 
-    /** Returns the method names of the chosen calls that have been made. */
+    /** Returns the method names of the calls into which a fault was injected. */
     public List<String> failed() {
         return List.copyOf(failed);
     }
@@ -167,7 +170,10 @@ public final class FaultyDataSource {
         return fault;
     }
 
-    /** PostgreSQL keeps an aborted transaction open and refuses its further statements, so it must raise the error itself. */
+    /**
+     * Aborts the transaction. PostgreSQL keeps an aborted transaction open and refuses further statements; to reproduce
+     * that, the error is raised on the server.
+     */
     private static void abortTransaction(Connection connection) throws SQLException {
         if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
             try (Statement statement = connection.createStatement()) {

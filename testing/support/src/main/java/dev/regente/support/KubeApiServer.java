@@ -17,8 +17,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The installed {@code kube-apiserver} with its etcd, on free loopback ports, with RBAC. There is no kubelet and no controller: objects are
- * checked and stored, and no pod runs. A start takes seconds of processor time, so tests share one.
+ * Runs the installed {@code kube-apiserver} and etcd for tests, on free loopback ports and with RBAC. There is no kubelet
+ * and no controller, so objects are validated and stored, but no pod runs. A start takes seconds of processor time, so
+ * tests share one server.
  */
 public final class KubeApiServer implements AutoCloseable {
     private static final String INSTALLATION =
@@ -145,7 +146,7 @@ public final class KubeApiServer implements AutoCloseable {
         }
     }
 
-    /** The server creates the namespace {@code default} by itself, which may be after it reports that it is ready. */
+    /** Also checks for the namespace {@code default}, which the server may create after it reports that it is ready. */
     private boolean isReady() throws InterruptedException {
         try {
             kubectl("get", "--request-timeout=30s", "--raw", "/readyz");

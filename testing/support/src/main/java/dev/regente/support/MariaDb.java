@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The installed MariaDB server, on a free loopback port. It has the empty database {@code test}, and {@code root} needs no password. */
+/**
+ * Runs the installed MariaDB server for a test, on a free loopback port. It has the empty database {@code test}, and
+ * {@code root} needs no password.
+ */
 public final class MariaDb implements AutoCloseable {
     private static final String INSTALLATION = "apt-get install mariadb-server, or brew install mariadb";
     private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
@@ -48,7 +51,7 @@ public final class MariaDb implements AutoCloseable {
             throw new IOException("mariadb-install-db failed:\n" + read(log));
         }
         int port = freePort();
-        // the socket's name is relative to the data directory: a whole path may be too long for it
+        // the socket's name is relative to the data directory: an absolute path may exceed the length limit
         List<String> own = new ArrayList<>(List.of("--bind-address=127.0.0.1", "--port=" + port, "--socket=socket"));
         own.addAll(List.of(options));
         MariaDb started = new MariaDb(launch(program, common, own, log), port);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * Finds the installed programs that a test needs. Without one, the test is skipped and says what to install. With
+ * Finds the installed programs that a test needs. If one is missing, the test is skipped and says what to install. With
  * {@code -Dregente.programs.required=true}, as in continuous integration, it fails instead.
  */
 public final class Programs {
@@ -19,7 +19,7 @@ public final class Programs {
     private Programs() {}
 
     /**
-     * Returns the path of a program, or ends the calling test.
+     * Returns the path of a program. Skips or fails the calling test if the program is not installed.
      *
      * @param installation the command that installs it, such as {@code apt-get install mariadb-server}
      */
@@ -43,7 +43,7 @@ public final class Programs {
                 .findFirst();
     }
 
-    /** Ends the calling test because the machine lacks something; the message says what to install. Never returns. */
+    /** Skips or fails the calling test because a prerequisite is missing. The message should say what to install. */
     public static void missing(String message) {
         if (Boolean.getBoolean(REQUIRED)) {
             Assertions.fail(message);
