@@ -19,9 +19,9 @@ final class HttpOptions {
     @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
-            converter = HttpAddress.class,
+            converter = HttpAddressConverter.class,
             description = "The address on which this node listens for HTTP, or for HTTPS with --https-cert.")
-    HostPort address;
+    HttpAddress address;
 
     @Option(
             names = "--advertise",
@@ -145,7 +145,7 @@ final class HttpOptions {
                 plain && encrypted,
                 "--advertise " + advertised + " starts with http://, but this node serves HTTPS. Use https://");
         rejectIf(
-                plain && !insecure && !new HostPort(publicHost(), 0).isLoopback("--advertise"),
+                plain && !insecure && !new HttpAddress(publicHost(), 0).isLoopback("--advertise"),
                 "--advertise " + advertised
                         + " directs clients to another machine, but HTTP is not encrypted. Set a certificate"
                         + " with --https-cert, advertise the https:// address of a TLS proxy, or accept the"
@@ -233,11 +233,11 @@ final class HttpOptions {
     }
 
     /** Parses {@code HOST:PORT}. */
-    static final class HttpAddress implements ITypeConverter<HostPort> {
+    static final class HttpAddressConverter implements ITypeConverter<HttpAddress> {
         @Override
-        public HostPort convert(String text) {
+        public HttpAddress convert(String text) {
             try {
-                return HostPort.parse(text);
+                return HttpAddress.parse(text);
             } catch (IllegalArgumentException e) {
                 throw new TypeConversionException(e.getMessage());
             }

@@ -9,22 +9,23 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The address of the HTTP server.
+ * The address on which the HTTP server listens, as given with {@code --http}.
  *
  * @param host a host name or a literal address, IPv6 without brackets
  * @param port 0 lets the system choose
  */
-public record HostPort(String host, int port) {
+public record HttpAddress(String host, int port) {
     private static final Pattern FORM = Pattern.compile("(?:\\[([^\\s\\[\\]]+)]|([^\\s:]+)):([0-9]{1,5})");
 
     /** Parses {@code host:port} or {@code [ipv6]:port}. */
-    public static HostPort parse(String text) {
+    public static HttpAddress parse(String text) {
         Matcher parts = FORM.matcher(text);
         if (!parts.matches() || Integer.parseInt(parts.group(3)) > 65535) {
             throw new IllegalArgumentException(
                     "'" + text + "' is not an address like 127.0.0.1:8101, with a port from 1 to 65535");
         }
-        return new HostPort(parts.group(1) == null ? parts.group(2) : parts.group(1), Integer.parseInt(parts.group(3)));
+        return new HttpAddress(
+                parts.group(1) == null ? parts.group(2) : parts.group(1), Integer.parseInt(parts.group(3)));
     }
 
     /**
