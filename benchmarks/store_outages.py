@@ -27,7 +27,7 @@ TRIALS = 2
 KILLS = 3
 FAULTS = ["reset", "held", "lost", "slow", "kill"]
 LEADS = re.compile(rb'"event":"(elected|leads)"|this node leads')
-STOPS = re.compile(rb'"event":"revoked"|: ending ')
+STOPS = re.compile(rb'"event":"revoked"|: stopping ')
 JOINED = re.compile(rb'"event":"(started|joined)"|follows|this node leads')
 
 
