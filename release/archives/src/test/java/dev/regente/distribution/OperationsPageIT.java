@@ -229,7 +229,7 @@ class OperationsPageIT {
         // difference
         await(
                 "the principal coordinates again",
-                () -> machine.journal().toString().contains("(this node) coordinates"));
+                () -> machine.journal().toString().contains("(this node) is now the coordinator"));
     }
 
     private void bringSalesBack(int id) throws Exception {
@@ -249,7 +249,7 @@ class OperationsPageIT {
         alone.run(": >journal; systemctl start regente");
         await(
                 "node " + id + " reports its entries",
-                () -> alone.journal().toString().contains("has acknowledged entries"));
+                () -> alone.journal().toString().contains("has acknowledged log entries"));
 
         assertThat(alone.run(page.block("Bring sales back", 1))).containsPattern("(?m)^1 recorded");
         alone.run(page.block("Bring sales back", 2));
