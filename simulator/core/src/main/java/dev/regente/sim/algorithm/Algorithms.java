@@ -60,8 +60,9 @@ public final class Algorithms {
 
     /**
      * The built-in algorithms. A kernel of your own needs no entry, because a scenario names its class. For a new
-     * entry, also add its messages to {@code KnownRecords}, its place to {@code playground-setup.js}, its description
-     * in both languages to {@code playground-words.js} and, if it is a ring, its name to {@code story.js}.
+     * entry, also add its messages to {@code KnownRecords}, its position in the menu to {@code playground-setup.js},
+     * its description in both languages to {@code playground-words.js} and, if it is a ring, its name to {@code
+     * story.js}.
      */
     private static final List<SimulatedAlgorithm> ALL = List.of(
             fullyConnected(
@@ -240,8 +241,8 @@ public final class Algorithms {
 
     /**
      * Returns the algorithm that a cluster names, or the user's kernel that it names. Without a failure detector,
-     * {@code bully} and {@code ring} are the textbook's Bully and list ring. Empty if the election library runs the
-     * algorithm.
+     * {@code bully} and {@code ring} are the textbook's Bully and list ring. The result is empty if the election
+     * library runs the algorithm.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */

@@ -38,8 +38,8 @@ public final class ClassicProgram implements Program {
     }
 
     /**
-     * Creates the program for a ring. A large ring starts with its connections open, to avoid an event for each pair of
-     * nodes.
+     * Creates the program for a ring. A ring of more than {@link Program#MOST_ANNOUNCED} nodes starts with its
+     * connections open, to avoid an event for each pair of nodes.
      *
      * @param connected whether kernels are notified when a connection opens or closes
      */

@@ -34,7 +34,7 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
     private final boolean perfect;
     private final TreeSet<NodeId> suspected = new TreeSet<>();
 
-    /** Connects the kernel of this node, which is of level {@code classic}, to the oracle of this cluster. */
+    /** Wraps {@code algorithm}, the {@code classic} kernel of {@code node}, so that it uses the cluster's oracle. */
     DetectorKernel(Kernel<ElectionMessage> algorithm, NodeId node, Scenario.Cluster cluster) {
         if (!(algorithm instanceof ClassicBully) && !(algorithm instanceof ClassicRing)) {
             throw new IllegalArgumentException(

@@ -5,8 +5,8 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.function.Function;
 
 /**
- * Loads kernels that users wrote, by the name of a Java class or of an external program. It is found with
- * {@link java.util.ServiceLoader}; the browser build has no implementation.
+ * Loads kernels that users wrote, by the name of a Java class or of an external program. The implementation is found
+ * with {@link java.util.ServiceLoader}; the browser build has no implementation.
  */
 public interface KernelClasses {
 

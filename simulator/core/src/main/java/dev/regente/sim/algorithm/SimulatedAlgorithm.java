@@ -16,7 +16,7 @@ import java.util.Set;
  */
 public interface SimulatedAlgorithm {
 
-    /** The name of the part that runs the election. */
+    /** The name under which the election kernel runs on each node, next to any other kernels. */
     String PART = "election";
 
     /** Returns the value of {@code cluster.algorithm} that selects this algorithm. */
@@ -33,10 +33,13 @@ public interface SimulatedAlgorithm {
      */
     Program program(Scenario scenario);
 
-    /** Returns the purpose of a message, under which it is counted; the same for all messages of one type. */
+    /** Returns the category under which a message is counted. It is the same for all messages of one type. */
     SystemRun.Purpose purpose(Object message);
 
-    /** Returns how many node ids a message carries, for the bit complexity; 0 where that has no meaning. */
+    /**
+     * Returns how many node ids a message carries, which is used to compute the bit complexity. Returns 0 if the
+     * algorithm sends no ids.
+     */
     int ids(Object message);
 
     /**

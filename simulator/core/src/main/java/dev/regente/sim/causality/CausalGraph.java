@@ -102,12 +102,12 @@ public final class CausalGraph implements Checker {
         return size;
     }
 
-    /** Returns the event before this one that changed its node; -1 if there is none. */
+    /** Returns the last event before {@code event} that changed the same node, or -1 if there is none. */
     public int before(int event) {
         return before[event];
     }
 
-    /** Returns the event that caused this one by a message, a timer or a write; -1 if there is none. */
+    /** Returns the event that caused {@code event} through a message, a timer or a write, or -1 if there is none. */
     public int cause(int event) {
         return cause[event];
     }
@@ -142,7 +142,7 @@ public final class CausalGraph implements Checker {
      * last event in which that node acquired the exclusive role, or else the last that changed it. If no node is named,
      * it is traced back from the last events of all nodes.
      *
-     * @param node where the violation was found; null if not on a node
+     * @param node the node on which the violation was found, or null if it concerns no single node
      */
     public BitSet pastOf(NodeId node, String text) {
         List<Integer> ends = new ArrayList<>();

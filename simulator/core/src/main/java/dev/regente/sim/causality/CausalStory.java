@@ -45,8 +45,8 @@ public final class CausalStory implements Checker {
     /**
      * Creates a checker that must observe a run after {@code causes}.
      *
-     * @param routineType whether messages of this type are routine
-     * @param routineNotice whether this notice is routine
+     * @param routineType tests whether messages of a type are routine
+     * @param routineNotice tests whether a notice is routine
      */
     public CausalStory(CausalGraph causes, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         this.causes = causes;
@@ -117,8 +117,8 @@ public final class CausalStory implements Checker {
     /**
      * Returns the story of a violation that was found after the last event.
      *
-     * @param node where it was found; null if not on a node
-     * @param text the last sentence
+     * @param node the node on which the violation was found, or null if it concerns no single node
+     * @param text the description of the violation, which ends the story
      * @param detail the violation as the checker reported it
      */
     public List<String> of(NodeId node, String text, String detail) {

@@ -27,7 +27,7 @@ public final class EventsByNode implements Checker {
      * @param what the event and its effects, without times and without sent messages
      * @param sent for each message sent: the receiver, and the type with the fate of the message
      * @param peer the other node that took part; null for none
-     * @param line the event as in a trace
+     * @param line the event formatted as a line of a trace
      * @param cause the number of the event that caused it; -1 for none
      */
     record Entry(

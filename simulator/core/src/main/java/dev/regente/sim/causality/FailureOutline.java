@@ -142,6 +142,7 @@ public final class FailureOutline implements Checker {
         return lines;
     }
 
+    /** Ranks a step. If the outline is too long, the steps with the highest ranks are omitted first. */
     private static int rank(Step step, Set<String> disputed) {
         boolean isRelated = !disputed.isEmpty() && step.values().containsAll(disputed);
         return switch (step.kind()) {

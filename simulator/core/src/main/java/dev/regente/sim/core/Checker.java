@@ -2,7 +2,7 @@ package dev.regente.sim.core;
 
 /**
  * Observes a simulated run, usually to check a property and report its violations. It is called after every event, so
- * it should look only at the node concerned. Every run needs a new object. A checker must not change anything.
+ * it should look only at the node concerned. Every run needs a new instance. A checker must not change anything.
  */
 public interface Checker {
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * the smallest allowed value; a choice with only one possible value is neither drawn nor recorded.
  *
  * <p>Not thread-safe. Never throws because of a recording: a replay that no longer fits its recording continues with
- * the seed, and {@link #divergence} says where.
+ * the seed, and {@link #divergence} reports where it diverged.
  */
 public final class Choices {
     private final long seed;
@@ -50,7 +50,7 @@ public final class Choices {
         return new Choices(seed, null, true, false, null, true);
     }
 
-    /** Draws from a seed and keeps no recording; for long measurements. */
+    /** Draws all choices from a seed and keeps no recording, which saves memory in long measurements. */
     public static Choices unrecorded(long seed) {
         return new Choices(seed, null, true, false, null, false);
     }
@@ -66,9 +66,9 @@ public final class Choices {
     }
 
     /**
-     * Takes the choices from a list of numbers, whatever their labels, each modulo the size of the range; zeros when
-     * the list ends. Zero is the simplest choice everywhere, so a property-based testing tool that shortens the list
-     * and lowers its numbers simplifies the run.
+     * Takes the choices from a list of numbers, ignoring labels. Each number is reduced modulo the size of the range,
+     * and all choices are zero once the list ends. Zero is always the simplest choice, so a property-based testing tool
+     * that shortens the list and lowers its numbers simplifies the run.
      */
     public static Choices ofInts(List<Integer> numbers) {
         Recording script = new Recording();
@@ -82,14 +82,14 @@ public final class Choices {
      * other streams. A number that is too large becomes the largest allowed one, and zeros follow the last number of a
      * stream. Used to simplify a failing run.
      *
-     * @param offsets by label; not copied
+     * @param offsets the recorded choices of each stream, by label; the map is not copied
      */
     public static Choices byStream(Map<String, long[]> offsets) {
         return new Choices(0, null, true, true, offsets, true);
     }
 
     /**
-     * Returns the stream with this label; the same object at every call. Keep a reference where choices are frequent.
+     * Returns the stream with this label. Every call returns the same object, so callers that choose often can keep it.
      */
     public Stream stream(String label) {
         return streams.computeIfAbsent(label, Stream::new);
@@ -121,7 +121,7 @@ public final class Choices {
     }
 
     /**
-     * Returns the same as {@link #divergence}.
+     * An older name of {@link #divergence}: returns where a replay first diverged from its recording.
      *
      * @deprecated use {@link #divergence}
      */
@@ -276,7 +276,7 @@ public final class Choices {
         }
     }
 
-    /** A sequence of choices: for each its label and its distance from the smallest allowed value. */
+    /** A sequence of choices. Each is stored as its label and its distance from the smallest allowed value. */
     public static final class Recording {
         private final List<String> labels = new ArrayList<>();
         private final Map<String, Integer> indices = new HashMap<>(); // looked up by name, never iterated

@@ -29,8 +29,9 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
      * @param regions the latencies between regions, in place of {@code latency}
      * @param closeOvertakes whether peers may see a crashed node's connection close before they receive its last
      *     messages, as in the simulator up to version 0.2; over TCP that cannot happen
-     * @param announcesConnections whether a large textbook ring gets an event for each connection at its start, as in
-     *     the simulator up to version 0.5
+     * @param announcesConnections whether a ring of more than {@link Program#MOST_ANNOUNCED} nodes gets an event for
+     *     each connection when it starts, as in the simulator up to version 0.5; otherwise such a ring starts with its
+     *     connections already open
      */
     public record Network(
             Latency latency,
@@ -45,7 +46,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             boolean closeOvertakes,
             boolean announcesConnections) {
 
-        /** Creates a network in which a large textbook ring starts connected. */
+        /** Creates a network with {@code announcesConnections} set to false. */
         public Network(
                 Latency latency,
                 int lossPpm,
@@ -98,7 +99,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             this(latency, lossPpm, duplicatePpm, stragglePpm, stragglerNanos, reorder, 0);
         }
 
-        /** One millisecond of latency, no loss, in order. */
+        /** A fault-free network, which delivers every message in order after one millisecond. */
         public static final Network CALM = new Network(Latency.fixed(1_000_000), 0, 0, 0, 5_000_000_000L, false);
 
         /** Rejects probabilities outside 0 to 100 %. */
@@ -216,7 +217,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
         }
     }
 
-    /** Returns conditions with the nodes 1 to {@code n}, a fault-free network and perfect clocks. */
+    /** Returns fault-free ("calm") conditions: the nodes 1 to {@code n}, a reliable network and perfect clocks. */
     public static Conditions calm(int n) {
         List<NodeId> ids = IntStream.rangeClosed(1, n).mapToObj(NodeId::of).toList();
         return new Conditions(ids, List.of(), Network.CALM, Clocks.PERFECT, Storage.NORMAL);

@@ -85,7 +85,9 @@ final class Engine {
         }
     }
 
-    /** Handles the next event due by this moment. Returns false if there is none, or the run was stopped. */
+    /**
+     * Handles the next event that is due by {@code untilNanos}. Returns false if there is none, or the run was stopped.
+     */
     boolean step(long untilNanos) {
         long before = events;
         while (events == before) {
@@ -132,7 +134,7 @@ final class Engine {
         }
     }
 
-    /** Postpones an item if its process is paused, or slow and busy. Returns whether it did. */
+    /** Postpones an item if its process is paused, or slow and busy. Returns true if the item was postponed. */
     private boolean postpone(QueuedEvent item) {
         SimNode node = item.node;
         if (node == null) {

@@ -100,7 +100,7 @@ final class EventQueue {
                 if (other == earliest) {
                     least = sequences[i] < sequences[least] ? i : least;
                 } else {
-                    least = other < earliest ? i : least; // branch-free, because this test is unpredictable
+                    least = other < earliest ? i : least; // avoids a branch that the CPU cannot predict
                     earliest = Math.min(other, earliest);
                 }
             }
@@ -127,12 +127,15 @@ final class EventQueue {
         return false;
     }
 
-    /** Returns all items, in no order. */
+    /** Returns all items, in no particular order. */
     List<QueuedEvent> all() {
         return List.of(Arrays.copyOf(items, size()));
     }
 
-    /** Removes and returns the item with this sequence number; null if there is none. Slow. */
+    /**
+     * Removes and returns the item with this sequence number; returns null if there is none. This is slow, because it
+     * rebuilds the heap.
+     */
     QueuedEvent remove(long order) {
         List<QueuedEvent> others = all();
         size = 0;

@@ -35,7 +35,7 @@ public final class Graph implements Topology {
         }
     }
 
-    /** Returns this graph, whatever the nodes and the seed. */
+    /** Returns this graph. It is already built, so the nodes and the seed are ignored. */
     @Override
     public Graph among(List<NodeId> nodes, long seed) {
         return this;

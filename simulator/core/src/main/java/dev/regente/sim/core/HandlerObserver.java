@@ -33,7 +33,10 @@ public interface HandlerObserver {
         HandlerObserver of(String run);
     }
 
-    /** Returns the observer of a run that begins now in this thread; {@link #NONE} without a service. */
+    /**
+     * Creates the observer for a run that starts on the calling thread. Returns {@link #NONE} if no {@link Source} is
+     * installed.
+     */
     static HandlerObserver ofRun(String run) {
         for (Source source : ServiceLoader.load(Source.class, Source.class.getClassLoader())) {
             return source.of(run);

@@ -84,7 +84,7 @@ final class HandlerTwin {
         part.effectLog = firstEffects;
     }
 
-    /** Repeats the event after the handler has run, and compares. */
+    /** Repeats the event on the twin after the original handler has run, and compares the effects and final states. */
     void afterHandler(SimNode node, PartHost<?> part, Event<?> event, Throwable failure) {
         part.effectLog = null;
         if (failure != null) {

@@ -9,7 +9,7 @@ import dev.regente.election.kernel.NodeId;
 @FunctionalInterface
 public interface Interceptor {
 
-    /** Decides about one message. */
+    /** Decides what happens to a message that is being sent. */
     Verdict sent(NodeId from, NodeId to, String type, Object message);
 
     /** The possible decisions. */
@@ -27,8 +27,8 @@ public interface Interceptor {
     /**
      * A decision.
      *
-     * @param nanos for {@link Action#DELAY} the extra delay
-     * @param by for {@link Action#HOLD} the id to pass to {@link Simulation#release}
+     * @param nanos the extra delay, if the action is {@link Action#DELAY}
+     * @param by the id to pass to {@link Simulation#release}, if the action is {@link Action#HOLD}
      */
     record Verdict(Action action, long nanos, int by) {
         /** Passes the message unchanged. */
@@ -45,7 +45,7 @@ public interface Interceptor {
             return new Verdict(Action.DELAY, nanos, 0);
         }
 
-        /** Holds the message back. */
+        /** Holds the message back until {@link Simulation#release} is called with the id {@code by}. */
         public static Verdict hold(int by) {
             return new Verdict(Action.HOLD, 0, by);
         }

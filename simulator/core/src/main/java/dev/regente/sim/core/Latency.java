@@ -138,7 +138,7 @@ public sealed interface Latency {
 
     /** Pareto distributed: at least {@code leastNanos}, with a heavier tail the smaller the shape is. */
     record Pareto(long leastNanos, double shape) implements Latency {
-        /** Rejects negative times, and shapes without a mean. */
+        /** Rejects negative times, shapes above 1000, and shapes of at most 1, for which the mean would be infinite. */
         public Pareto {
             if (leastNanos < 0 || !(shape > 1 && shape <= 1_000)) {
                 throw new IllegalArgumentException(
@@ -162,6 +162,7 @@ public sealed interface Latency {
             return exceededBy(1.0 / SHARES);
         }
 
+        /** Returns the duration that the fraction {@code share} of all samples exceeds. */
         private long exceededBy(double share) {
             return (long) (leastNanos * ExactMath.exp(-ExactMath.log(share) / shape));
         }

@@ -242,8 +242,8 @@ final class Links {
     }
 
     /**
-     * Schedules a notification at both ends if the nodes can connect. With an oracle, it otherwise notifies {@code a}
-     * if {@code b} is down.
+     * Schedules a notification at both ends if the nodes can connect. If {@code b} is down and an oracle (a simulated
+     * failure detector) is in use, notifies {@code a} of that instead.
      */
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {

@@ -16,7 +16,7 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         this(offset, driftPpb, 0);
     }
 
-    /** Returns this clock set forward by {@code nanos}; back for a negative number. */
+    /** Returns a copy of this clock that is set forward by {@code nanos}, or back if the number is negative. */
     NodeClock shifted(long nanos) {
         return new NodeClock(offset + nanos, driftPpb, nanosBeforeZero);
     }
@@ -53,7 +53,7 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         if (driftPpb == 0) {
             return wanted;
         }
-        // the least "since" with since * rate / BILLION >= wanted; in two steps, so that no product overflows
+        // Finds the smallest elapsed time t with t * rate / BILLION >= wanted, in two steps to avoid overflow.
         long rate = BILLION + driftPpb;
         long seconds = Math.floorDiv(wanted, rate);
         long rest = wanted - seconds * rate;

@@ -44,6 +44,7 @@ final class NodeTable {
         return number < byNumber.length ? byNumber[number] : byId.get(id);
     }
 
+    /** Returns the node with this id, and throws {@link IllegalArgumentException} if there is none. */
     SimNode existing(NodeId id) {
         SimNode node = find(id);
         if (node == null) {

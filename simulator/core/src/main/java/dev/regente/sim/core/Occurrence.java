@@ -30,7 +30,7 @@ public final class Occurrence {
         NETWORK,
         DISK,
         NODE,
-        /** A message arrived damaged, or met a cut link or a node that is down. */
+        /** A message was dropped because it arrived damaged, its link was cut, or its receiver was down. */
         DROPPED;
 
         final long hash = StableHash.ofText(name());
@@ -49,7 +49,7 @@ public final class Occurrence {
         DOUBLED,
         STRAGGLES,
         CUT,
-        /** Later than usual, because of a fault that picked this message. */
+        /** Later than usual, because a fault delayed this particular message. */
         DELAYED,
         /** Held back by a fault until it is released. */
         HELD,

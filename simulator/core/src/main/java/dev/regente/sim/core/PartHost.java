@@ -80,7 +80,10 @@ final class PartHost<M> implements Host<M> {
         this.kernel = part.kernel();
     }
 
-    /** Lets the kernel handle an event. The caller ensures that the type of messages fits. */
+    /**
+     * Lets the kernel handle an event. The caller must ensure that a message in the event has the kernel's message
+     * type.
+     */
     @SuppressWarnings("unchecked")
     void handle(Event<?> event) {
         localNow = node.clock.local(simulation.now);

@@ -16,8 +16,8 @@ public interface Program {
     int MESH = 1_000;
 
     /**
-     * The largest textbook ring that gets a start-up event for each connection. In a larger ring, these n² events would
-     * dominate the run.
+     * The largest number of nodes for which a ring algorithm gets an event for each connection at start-up. A larger
+     * ring starts with its connections open, because these n² events would dominate the run.
      */
     int MOST_ANNOUNCED = 100;
 
@@ -40,7 +40,7 @@ public interface Program {
      * a node lists another, the other must list it too; the node itself may be included. Messages can be sent between
      * any two nodes.
      *
-     * <p>By default all nodes, or none if there are more than {@value #MESH}, because a larger full mesh is too
+     * <p>The default is all nodes, or none if there are more than {@value #MESH}, because a larger full mesh is too
      * expensive.
      *
      * @param all all nodes, in the order of configuration
@@ -50,7 +50,8 @@ public interface Program {
     }
 
     /**
-     * Returns whether the connections between the first processes are open from the start, without an event for each.
+     * Returns whether the connections are already open when the run starts, so that kernels get no event for opening
+     * them.
      */
     default boolean startsConnected() {
         return false;
@@ -66,7 +67,7 @@ public interface Program {
 
     /**
      * Returns whether time passes as in textbooks: a message that arrives at the very instant of a timeout is in time,
-     * and a connection opens without delay, so that a node that has returned is not skipped.
+     * and a connection opens without delay, so that a node that has restarted is not skipped.
      */
     default boolean hasTextbookTiming() {
         return false;
@@ -85,7 +86,7 @@ public interface Program {
     /**
      * A kernel with its name.
      *
-     * @param name unique on the node; the same for the same protocol on all nodes
+     * @param name the name, which must be unique on the node and equal on all nodes that run this protocol
      */
     record Part<M>(String name, Kernel<M> kernel) {}
 

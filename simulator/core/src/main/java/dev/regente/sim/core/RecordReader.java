@@ -15,8 +15,8 @@ public interface RecordReader {
     Function<Object, Object[]> reader(Class<?> type);
 
     /**
-     * Returns the name under which records of a renamed class are hashed, so that recorded runs replay; null for
-     * others.
+     * Returns the name under which records of a renamed class are hashed, so that older recordings still replay.
+     * Returns null if the class was never renamed.
      */
     default String formerName(Class<?> type) {
         return null;

@@ -69,7 +69,7 @@ public final class SimDisk {
         return found;
     }
 
-    /** Returns the durable records of this part. */
+    /** Returns the durable records of the kernel named {@code part}, as it finds them when it starts. */
     public Restored restored(String part) {
         Map<String, List<Value>> found = new TreeMap<>();
         ofPart(part).forEach(store -> found.put(store.name, store.durable));
@@ -144,7 +144,7 @@ public final class SimDisk {
     /** The state of a store from the time {@code nanos} on: its number of records, and the last of them. */
     private record Snapshot(long nanos, int size, Value last) {}
 
-    /** A store of one part: one file on the disk. */
+    /** A named store of one kernel, which corresponds to one file on the disk. */
     static final class Store {
         final String part;
         final String name;

@@ -51,13 +51,13 @@ final class SimLink {
         return "link/" + from.id.number() + ">" + to.id.number();
     }
 
-    /** The outgoing links of one node, by the other end: a hash table without removal. */
+    /** A hash table of the outgoing links of one node, keyed by their destination. Links are never removed. */
     static final class Table {
         private SimLink[] slots;
         private int used;
         private SimLink recent;
 
-        /** Returns the link to this node; null if it was never used. */
+        /** Returns the link to the node {@code to}, or null if that link was never used. */
         SimLink find(SimNode to) {
             SimLink last = recent;
             if (last != null && last.to == to) {
@@ -73,7 +73,7 @@ final class SimLink {
             return found;
         }
 
-        /** Returns the link to this node; created if necessary. */
+        /** Returns the link to the node {@code to}, and creates it if necessary. */
         SimLink of(SimNode from, SimNode to) {
             SimLink link = find(to);
             return link != null ? link : add(new SimLink(from, to));
@@ -98,8 +98,8 @@ final class SimLink {
         }
 
         /**
-         * Returns the slot of the link to this node, or the free slot where it belongs. The search ends because the
-         * table is never full.
+         * Returns the slot of the link to the node {@code to}, or the free slot where it belongs. The search ends
+         * because the table is never full.
          */
         private static int slot(SimLink[] slots, SimNode to) {
             int mask = slots.length - 1;

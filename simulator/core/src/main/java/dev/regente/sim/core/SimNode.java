@@ -199,7 +199,10 @@ final class SimNode {
         return null;
     }
 
-    /** Delivers a request to a part after a short delay and in order, as a queue between two threads would. */
+    /**
+     * Delivers a request to one of the node's kernels after a short delay and in order, as a queue between two threads
+     * would.
+     */
     void deliverAsk(Program.Routed routed) {
         deliverAsk(routed, askStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
     }

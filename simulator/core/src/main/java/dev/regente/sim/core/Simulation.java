@@ -21,7 +21,7 @@ public final class Simulation implements World {
     final Engine engine;
     private final WaitingEvents waiting;
 
-    /** Creates a run at time zero, when all nodes start that are not down. */
+    /** Creates a run at time zero, and schedules the start of all nodes that are not listed as down. */
     public Simulation(Conditions conditions, Program program, Choices choices) {
         engine = new Engine(this, conditions, program, choices);
         waiting = new WaitingEvents(engine);
@@ -29,13 +29,13 @@ public final class Simulation implements World {
 
     // ---- settings
 
-    /** Adds a checker. Checkers are called in the order of adding. */
+    /** Adds a checker. Checkers are called in the order in which they were added. */
     public Simulation watch(Checker checker) {
         engine.checkers.add(checker);
         return this;
     }
 
-    /** Stops the run after this many violations; by default after the first. */
+    /** Sets the number of violations after which the run stops. The default is 1. */
     public Simulation violationLimit(int limit) {
         engine.violations.limit = limit;
         return this;
@@ -47,7 +47,7 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Sets how kernels learn of the end of other processes; by default from their connections. */
+    /** Sets how kernels learn that other processes have stopped. By default they learn it when a connection closes. */
     public Simulation detector(FailureDetector detector) {
         engine.links.detector = detector;
         return this;
@@ -63,7 +63,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Limits the fingerprint to some ingredients, to show that a change of the program leaves them as they were.
+     * Selects the kinds of input (the ingredients) from which the run's fingerprint is computed. This can show that a
+     * change to the program has left, for example, the messages unchanged.
      *
      * @param letters some of {@code tnkmds}: time, node, kind of event, message (or timer or ask), effects, state
      */
@@ -82,13 +83,16 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Also hashes each ingredient alone; see {@link #apart}. */
+    /** Makes the run also compute a separate fingerprint for each kind of input; see {@link #apart}. */
     public Simulation ingredientsApart() {
         engine.fingerprint.separate();
         return this;
     }
 
-    /** Returns the fingerprint of each ingredient alone, in the order of {@link Fingerprint#INGREDIENTS}. */
+    /**
+     * Returns a separate fingerprint for each kind of input, in the order of {@link Fingerprint#INGREDIENTS}. Requires
+     * an earlier call of {@link #ingredientsApart}.
+     */
     public List<Fingerprint> apart() {
         List<Fingerprint> each = new ArrayList<>();
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
@@ -97,7 +101,7 @@ public final class Simulation implements World {
         return each;
     }
 
-    /** Hashes the state of a node after each of its events instead of at intervals. Slow. */
+    /** Hashes the state of a node after each of its events instead of at intervals, which slows the run down. */
     public Simulation stateAfterEveryEvent() {
         engine.stateHashes.every = 1;
         return this;
@@ -110,8 +114,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Lets this share of all events be handled a second time, by a second kernel in the same saved state. A difference
-     * is the violation {@code handler-twin}. The run itself does not change.
+     * Checks determinism by handling a sample of the events a second time, with a second kernel in the same saved
+     * state. A difference is reported as the violation {@code handler-twin}. The run itself does not change.
      *
      * @param ppm the share of events, in parts per million; at most 500,000
      * @param again a separate instance of the same program
@@ -130,8 +134,8 @@ public final class Simulation implements World {
      * time zero each process repeats, in an event of the kind STARTED, its last notice of each kind. Must be called
      * before checkers are added.
      *
-     * @param mostNanos how long to try
-     * @return whether the condition came true; otherwise this simulation is of no further use
+     * @param mostNanos the longest virtual time to wait for the condition
+     * @return whether the condition became true; if it did not, this simulation must be discarded
      */
     public boolean settle(Predicate<World> condition, long mostNanos) {
         if (engine.events > 0 || !engine.checkers.isEmpty()) {
@@ -170,7 +174,7 @@ public final class Simulation implements World {
         return engine.queue.size();
     }
 
-    /** Returns the events that wait to happen, earliest first. Slow. */
+    /** Returns the events that wait to happen, earliest first. This is slow, because it sorts the whole queue. */
     public List<Waiting> waitingList() {
         return waiting.waiting();
     }
@@ -197,8 +201,9 @@ public final class Simulation implements World {
     }
 
     /**
-     * Lets a waiting event happen now, before all others. For a timer or a planned fault the clock jumps to its time,
-     * so that no timer fires early. Returns false if the event does not wait or the run has been stopped.
+     * Executes the waiting event with this id now, before all others. For a timer or a scheduled fault, the clock jumps
+     * to its due time, so that no timer fires early. Returns false if there is no such event or the run has been
+     * stopped.
      */
     public boolean happen(long id) {
         return waiting.happen(id);
@@ -214,7 +219,7 @@ public final class Simulation implements World {
         return waiting.lose(id);
     }
 
-    /** Resumes a paused process; no effect on others. */
+    /** Resumes the node's process. Does nothing if the process is not paused. */
     public void resume(NodeId id) {
         SimNode node = engine.nodes.existing(id);
         if (node.up && node.paused) {
@@ -229,7 +234,10 @@ public final class Simulation implements World {
         engine.schedule(QueuedEvent.Kind.ACTION, null, Math.max(now(), nanos), () -> action.accept(this));
     }
 
-    /** Delivers a request (an ask) to a part of this node, soon and in order. Returns false if the node is down. */
+    /**
+     * Delivers a request (an ask) to the node's kernel named {@code part} after a short delay. Requests keep their
+     * order. Returns false if the node is down.
+     */
     public boolean ask(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.existing(id);
         if (node.up) {
@@ -238,7 +246,10 @@ public final class Simulation implements World {
         return node.up;
     }
 
-    /** Delivers a request (an ask) to a part of this node at this very instant; no effect if the node is down. */
+    /**
+     * Delivers a request (an ask) to the node's kernel named {@code part} without a delay. Does nothing if the node is
+     * down.
+     */
     public void askNow(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.existing(id);
         if (node.up) {
@@ -247,7 +258,7 @@ public final class Simulation implements World {
     }
 
     /**
-     * Ends the process of this node; no effect if none runs.
+     * Crashes the node's process. Does nothing if the node is down.
      *
      * @param silent whether the peers are not notified, as after a power cut; otherwise their connections close shortly
      *     after
@@ -259,7 +270,7 @@ public final class Simulation implements World {
         }
     }
 
-    /** Starts a process on this node; no effect if one runs. */
+    /** Starts a process on this node. Does nothing if one is already running. */
     public void restart(NodeId id) {
         SimNode node = engine.nodes.existing(id);
         engine.processes.start(node, node.id);
@@ -267,13 +278,14 @@ public final class Simulation implements World {
 
     /**
      * Starts a process on this node under the id of another, as with a configuration copied to the wrong machine. It
-     * uses the disk of its own node, but sends as the other one. No effect if a process runs.
+     * uses the disk of its own node, but sends messages as the node {@code other}. Does nothing if a process is already
+     * running.
      */
     public void restartAs(NodeId id, NodeId other) {
         engine.processes.start(engine.nodes.existing(id), engine.nodes.existing(other).id);
     }
 
-    /** Empties the disk of a node that is down, which gets a new identity. */
+    /** Replaces the disk of a node that is down by an empty one with a new identity. */
     public void wipe(NodeId id) {
         SimNode node = engine.nodes.existing(id);
         if (!node.up) {
@@ -377,13 +389,18 @@ public final class Simulation implements World {
         engine.links.interceptor = interceptor;
     }
 
-    /** Delivers the messages held with this number, now and in the order of sending. */
+    /**
+     * Delivers the messages that the interceptor held back under the id {@code by}, now and in the order of sending.
+     */
     public void release(int by) {
         int released = engine.links.release(by);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "released " + released + " held");
     }
 
-    /** Makes this node's process take {@code nanos} for each event, one after the other; zero: normal speed. */
+    /**
+     * Makes this node's process take {@code nanos} for each event, and handle events one after the other. Zero restores
+     * the normal speed.
+     */
     public void slowNode(NodeId id, long nanos) {
         engine.nodes.existing(id).serviceNanos = nanos;
         engine.recordEvent(
@@ -416,7 +433,7 @@ public final class Simulation implements World {
         }
     }
 
-    /** Makes every fsync of this node take this much longer from now on; zero: normal speed. */
+    /** Makes every fsync of this node take {@code extraNanos} longer from now on. Zero restores the normal speed. */
     public void slowDisk(NodeId id, long extraNanos) {
         engine.nodes.existing(id).extraSyncNanos = extraNanos;
         String detail = extraNanos == 0 ? "disk as usual" : "disk slower by " + Trace.seconds(extraNanos) + " s";
@@ -424,7 +441,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Makes every fsync of this process fail from now on; whether the writes are on disk is drawn. A restart ends it.
+     * Makes every fsync of this process fail until the node restarts. It is decided at random whether the affected
+     * writes reach the disk.
      */
     public void failDisk(NodeId id) {
         engine.nodes.existing(id).diskFails = true;
@@ -458,7 +476,7 @@ public final class Simulation implements World {
         return engine.traffic;
     }
 
-    /** Counts only messages that are sent from now on. */
+    /** Resets the message counts, so that they include only messages that are sent from now on. */
     public void restartTraffic() {
         engine.traffic = engine.traffic.restarted();
     }

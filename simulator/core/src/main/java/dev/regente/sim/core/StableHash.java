@@ -14,9 +14,9 @@ import java.util.ServiceLoader;
 import java.util.function.Function;
 
 /**
- * A 64-bit hash by content that is the same in every JVM. {@code hashCode} is not: that of an enum constant differs
- * between launches. Supports records, enums, numbers, texts, lists, sets, maps, arrays and {@link Value}; other objects
- * are hashed by their text.
+ * Computes a 64-bit hash of an object's content that is the same in every JVM. {@code hashCode} cannot be used for
+ * this, because that of an enum constant differs between launches. Supports records, enums, numbers, strings, lists,
+ * sets, maps, arrays and {@link Value}; other objects are hashed by their {@code toString()}.
  */
 public final class StableHash {
     /** A copy-on-write cache of the known record classes. An entry that is lost in a race is simply computed again. */
@@ -87,7 +87,7 @@ public final class StableHash {
         }
         if (value instanceof Collection<?> set) {
             for (Object item : set) {
-                hash += of(item); // a sum, because the order of a set means nothing
+                hash += of(item); // adding makes the hash independent of the set's order
             }
             return SplitMix64.mix(hash);
         }

@@ -24,7 +24,10 @@ final class SteadyStateSetup implements Checker {
         this.engine = engine;
     }
 
-    /** Runs until the condition holds at a whole millisecond. Returns false if it does not within this time. */
+    /**
+     * Runs until the condition holds at a whole millisecond. Returns false if that does not happen within {@code
+     * mostNanos}.
+     */
     static boolean run(Engine engine, Predicate<World> condition, long mostNanos) {
         SteadyStateSetup settling = new SteadyStateSetup(engine);
         engine.checkers.add(settling);

@@ -11,9 +11,9 @@ import java.util.function.UnaryOperator;
 /** The shape of the simulated network: which nodes have a direct link to each other. */
 public sealed interface Topology permits Topology.Complete, Topology.Torus, Topology.Random, Topology.Links, Graph {
     /**
-     * Returns the links between these nodes; null if each has one to every other.
+     * Builds the graph of the links between these nodes. Returns null if the network is fully connected.
      *
-     * @param nodes in the order of configuration
+     * @param nodes all nodes, in the order of configuration
      * @param seed the seed for a random topology
      * @throws IllegalArgumentException if these nodes cannot have such links; the message says why
      */
@@ -64,7 +64,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
             return new Graph(size, ends);
         }
 
-        /** Returns the largest factor up to the square root. */
+        /** Returns the largest divisor of {@code size} that does not exceed its square root. */
         private static int shorterSide(int size) {
             int side = (int) StrictMath.sqrt(size);
             while (side > 1 && size % side != 0) {
@@ -76,7 +76,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
 
     /**
      * A random connected graph: in random order, each node gets a link to a random earlier one; then random pairs get
-     * links, until nodes have this many neighbours on average.
+     * links, until nodes have {@code degree} neighbours on average.
      */
     record Random(int degree) implements Topology {
         @Override

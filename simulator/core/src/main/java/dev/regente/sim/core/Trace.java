@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
 
-/** Writes a run as text: one aligned line per event, with its effects after the bar. */
+/** Writes a run as text: one aligned line per event, followed by a vertical bar and the event's effects. */
 public final class Trace implements Checker {
     private static final int EFFECTS_COLUMN = 64;
 
@@ -108,7 +108,7 @@ public final class Trace implements Checker {
         return rounded / second + "." + Long.toString(second + rounded % second).substring(1);
     }
 
-    /** Appends a text and a space, then spaces up to this width of the whole line. */
+    /** Appends the text and a space, and then pads the line with spaces to the length {@code end}. */
     private static void column(StringBuilder line, int end, String text) {
         line.append(text).append(' ');
         while (line.length() < end) {
@@ -116,12 +116,12 @@ public final class Trace implements Checker {
         }
     }
 
-    /** Keeps only the last lines. */
+    /** A sink for a trace that keeps only the most recent lines. */
     public static final class Tail implements Consumer<String> {
         private final int limit;
         private final Deque<String> lines = new ArrayDeque<>();
 
-        /** Keeps this many lines. */
+        /** Creates a sink that keeps at most {@code limit} lines. */
         public Tail(int limit) {
             this.limit = limit;
         }

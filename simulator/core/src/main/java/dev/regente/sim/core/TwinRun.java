@@ -11,12 +11,12 @@ public final class TwinRun {
     private TwinRun() {}
 
     /**
-     * The first difference.
+     * The first event at which the two runs differ.
      *
      * @param index the number of the event
      * @param one the event in the first run, as a line of trace
      * @param other the event in the second run
-     * @param stream the label of the last choice before it in the first run
+     * @param stream the label of the last random choice before that event in the first run
      */
     public record Difference(long index, String one, String other, String stream) {
         @Override
@@ -34,7 +34,7 @@ public final class TwinRun {
         if (found.isEmpty()) {
             return found;
         }
-        // states are hashed only at intervals: run again with the state after every event
+        // States are hashed only at intervals, so repeat both runs with a hash after every event to find the exact one.
         Simulation one = setUp.get().stateAfterEveryEvent();
         Simulation other = setUp.get().stateAfterEveryEvent();
         Optional<Difference> earlier = compare(one, other, untilNanos);

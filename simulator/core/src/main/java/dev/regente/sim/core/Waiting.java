@@ -5,7 +5,7 @@ import dev.regente.election.kernel.NodeId;
 /**
  * Describes a scheduled event that has not happened yet, so that the user of an interactive run can pick it.
  *
- * @param id identifies the event; the same in every repetition of the run
+ * @param id the id of the event, which is the same in every repetition of the run
  * @param kind {@code message}, {@code timer}, {@code sync}, {@code ask} and so on
  * @param node where the event will happen; null for a scheduled fault
  * @param from the sender of a message; null otherwise

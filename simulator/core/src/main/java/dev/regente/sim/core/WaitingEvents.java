@@ -74,7 +74,7 @@ final class WaitingEvents {
         return message != null;
     }
 
-    /** Loses a message in transit. Returns false if there is no such message. */
+    /** Drops a message in transit. Returns false if there is no such message. */
     boolean lose(long id) {
         QueuedEvent.Message message = removeMessage(id);
         if (message != null) {

@@ -33,10 +33,10 @@ public interface World {
         return passes(one, other) && passes(other, one);
     }
 
-    /** Returns the kernel of a part; if the node is down, that of its last process. */
+    /** Returns the node's kernel with the name {@code part}. If the node is down, returns that of its last process. */
     Kernel<?> kernel(NodeId node, String part);
 
-    /** Returns the kernel of a part, cast to this class. */
+    /** Returns the node's kernel with the name {@code part}, cast to {@code type}. */
     default <K> K kernel(NodeId node, String part, Class<K> type) {
         return type.cast(kernel(node, part));
     }
@@ -44,7 +44,10 @@ public interface World {
     /** Returns the disk of this node. */
     SimDisk disk(NodeId node);
 
-    /** Returns the value of this node's clock at a moment of virtual time; the same as {@code host.now()} there. */
+    /**
+     * Returns the value of this node's clock at a moment of virtual time, as {@code host.now()} would return it on that
+     * node.
+     */
     long localNanos(NodeId node, long trueNanos);
 
     /** Returns the first moment of virtual time at which this node's clock shows this value or more. */

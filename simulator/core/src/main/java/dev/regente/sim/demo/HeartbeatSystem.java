@@ -52,7 +52,7 @@ public final class HeartbeatSystem implements SystemUnderTest {
         };
     }
 
-    /** Returns a program in which all nodes send heartbeats to this one. */
+    /** Returns a program in which all nodes send heartbeats to the node {@code first}. */
     public static Program program(NodeId first, long intervalNanos) {
         return new Program() {
             @Override

@@ -43,12 +43,12 @@ public final class AlgorithmRun implements SystemRun, Checker {
         long count;
     }
 
-    /** Creates a run of this algorithm in the scenario, whatever algorithm the scenario names. */
+    /** Creates a run of {@code algorithm} in the scenario. The algorithm that the scenario names is ignored. */
     public AlgorithmRun(SimulatedAlgorithm algorithm, Scenario scenario) {
         this(algorithm, scenario, (simulation, leaders) -> {});
     }
 
-    /** Creates a run with clients, which {@code clients} schedules before the first event. */
+    /** Creates a run with simulated clients. The callback {@code clients} schedules them before the first event. */
     public AlgorithmRun(SimulatedAlgorithm algorithm, Scenario scenario, BiConsumer<Simulation, LeaderView> clients) {
         this.clients = clients;
         this.algorithm = algorithm;

@@ -74,7 +74,7 @@ final class DisturbanceTracker implements Checker {
         return lastNanos;
     }
 
-    /** Returns the highest term floor that an application requested. */
+    /** Returns the highest minimum term (term floor) that an application has requested. */
     long highestFloor() {
         return highestFloor;
     }

@@ -22,11 +22,12 @@ import java.util.TreeSet;
  *
  * <ul>
  *   <li>{@code one-leader-per-term} (S1): no term is held by two nodes, or by two processes of one node.
- *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at level {@code leased}
- *       those of all nodes together, in the order of activation.
+ *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at the level {@code
+ *       leased}, the tokens of all nodes together grow in the order in which the leaders became active.
  *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the
  *       same time. Leadership begins or is extended only in an event, so a check after each event finds every overlap.
- *   <li>{@code paired-notices}: elected and revoked alternate, with the same token.
+ *   <li>{@code paired-notices}: on each node, the notices {@code Elected} and {@code Revoked} alternate, and each pair
+ *       has the same token.
  *   <li>{@code ended-lead-stays-ended} (R8, the library's kernels only): a lease that has run out is not extended.
  *   <li>{@code acks-only-grow} (R3): no voter acknowledges a leader of a lower term after one of a higher term, also
  *       across its restarts.
@@ -161,7 +162,10 @@ public final class ElectionChecks implements Checker {
                 || (kernel instanceof LeaseKernel candidate && candidate.isLeader(localNanos));
     }
 
-    /** Returns the leader that all running nodes agree on, if it holds a token and leads; else null. */
+    /**
+     * Returns the leader that all running nodes agree on, provided that it holds a token and leads. Otherwise returns
+     * null.
+     */
     public static NodeId agreedLeader(World world) {
         return agreedLeader(world, world.nodes());
     }

@@ -15,8 +15,8 @@ public final class ElectionClaims {
     private ElectionClaims() {}
 
     /**
-     * Adapts the claims of the level {@code classic} to an oracle as failure detector: its accuracy replaces the timing
-     * assumptions.
+     * Adapts the claims of the level {@code classic} to an oracle, a simulated failure detector that knows which nodes
+     * are down. The assumption that the oracle is accurate replaces the timing assumptions.
      */
     static Map<String, Set<Assumption>> withOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);

@@ -26,7 +26,7 @@ final class InitialLeaderSetup {
 
     void settle(Simulation simulation) {
         simulation.at(0, s -> {
-            s.restart(leader); // also if it is down at time zero: it leads first, and is crashed below
+            s.restart(leader); // a leader that is listed as down must run to be elected; it is crashed below
             makeOthersEligible(s, false);
         });
         if (!simulation.settle(world -> advanceSetup(simulation), MAX_SETUP_NANOS)) {

@@ -100,8 +100,8 @@ public final class KnownRecords implements RecordReader {
         add(ElectionMessage.Heir.class, r -> values(r.node(), r.boot(), r.term()));
         add(ElectionMessage.Resigned.class, r -> values(r.term(), r.heir()));
         add(ElectionMessage.Marked.class, r -> values(r.configuration(), r.body()));
-        // The history and the known disk are not hashed: they follow from earlier events, and runs recorded by release
-        // 0.3 lack them.
+        // The message's membership history and disk identity are not hashed, because they follow from earlier events,
+        // and runs recorded by release 0.3 lack them.
         add(ElectionMessage.NewMembers.class, r -> values(r.members()));
         add(Configuration.class, r -> values(r.term(), r.version(), r.members()));
         add(Configuration.Id.class, r -> values(r.term(), r.version()));

@@ -91,8 +91,8 @@ final class LibraryRun implements SystemRun {
     }
 
     /**
-     * Creates a kernel for the level {@code classic}. Only a node's first process knows the initial leader and the
-     * starters.
+     * Creates a kernel for the level {@code classic}. Only a node's first process knows the initial leader and which
+     * nodes start an election.
      */
     private Kernel<ElectionMessage> classic(ElectionProgram elections, NodeId node, boolean first) {
         return elections
@@ -267,7 +267,7 @@ final class LibraryRun implements SystemRun {
         }
     }
 
-    /** Schedules the next command. Commands disturb like faults, so they end with the last fault. */
+    /** Schedules the next command. Commands disturb the cluster as faults do, so none is sent after the last fault. */
     private void scheduleCommand(Simulation simulation) {
         long mean = 1_000 * MILLI / Math.max(1, scenario.workload().perSecond());
         long next =

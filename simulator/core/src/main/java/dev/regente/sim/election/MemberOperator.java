@@ -63,7 +63,7 @@ public final class MemberOperator {
         return new Roster(members);
     }
 
-    /** Returns the newest voters that a running node knows. */
+    /** Returns the voters of the newest configuration that any running node knows. */
     public List<NodeId> voters(World world) {
         return newest(world)
                 .map(configuration -> List.copyOf(configuration.voters()))

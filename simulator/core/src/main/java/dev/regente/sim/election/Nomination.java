@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 public enum Nomination {
     /** Nominates the highest node that answers. */
     BULLY,
-    /** Nominates the best node that a lap of the ring finds; at level {@code classic} the list ring. */
+    /**
+     * Nominates the best node that a message finds on its way around the ring. At the level {@code classic}, this is
+     * the textbook ring algorithm, whose message collects a list of ids.
+     */
     RING,
     /**
      * Nominates the node that draws the shortest delay. It is a baseline for comparison, and not available at the level
@@ -46,7 +49,7 @@ public enum Nomination {
     /**
      * Creates the kernel of one node at level {@code classic}.
      *
-     * @param initial the leader from the start; null for none
+     * @param initial the node that is the leader when the run starts, or null if there is none
      * @param starters which nodes hold an election when their process starts
      * @param hopNanos how long a node of a ring waits for its successor; 0 for a quarter of the timeout
      */
@@ -71,7 +74,7 @@ public enum Nomination {
         return starts ? ClassicBully.First.AT_ONCE : ClassicBully.First.AFTER_OTHERS;
     }
 
-    /** Returns the algorithm with this name in scenarios. */
+    /** Returns the algorithm that has this name in scenario files. */
     static Nomination named(String algorithm) {
         List<String> names = Arrays.stream(values()).map(Nomination::word).toList();
         int found = names.indexOf(algorithm);
@@ -87,7 +90,7 @@ public enum Nomination {
         return values()[found];
     }
 
-    /** Returns the name in scenarios. */
+    /** Returns the name of this algorithm in scenario files. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

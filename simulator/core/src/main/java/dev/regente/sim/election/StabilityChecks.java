@@ -25,11 +25,11 @@ import java.util.TreeMap;
  *   <li>{@code no-votes-when-cut-off} (R9): a node that for some time has had no working links in both directions with
  *       a majority requests no votes, so that it raises no term. One request is allowed for each leadership transfer to
  *       the node (R8), because a transfer skips the pre-vote and the old leader cannot know the links of its successor.
- *   <li>{@code terms-bounded} (like the following properties, only if messages arrive in time): the highest term grows
- *       with the number of disturbances, not with time.
+ *   <li>{@code terms-bounded} (checked, like the following properties, only if messages arrive in time): the highest
+ *       term grows with the number of disturbances (faults, restarts and application requests), not with time.
  *   <li>{@code leader-changes-bounded}: the same holds for the number of leader changes.
- *   <li>{@code undisturbed-lead} (level {@code leased}): after the bound without disturbances, leadership ends only by
- *       a transfer to a preferred leader that has returned.
+ *   <li>{@code undisturbed-lead} (level {@code leased}): once the time bound has passed without a disturbance,
+ *       leadership ends only by a transfer to a preferred leader that has returned.
  * </ul>
  */
 public final class StabilityChecks implements Checker {

@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * An interactive simulation in which the user chooses what happens next. The user can go back to any earlier event and
- * continue differently; this replays the run from the start, which is exact because the simulation is deterministic.
- * Single-threaded.
+ * An interactive simulation in which the user chooses what happens next; each such intervention is a {@link Move}. The
+ * user can go back to any earlier event and continue differently; this replays the run from the start, which is exact
+ * because the simulation is deterministic. Single-threaded.
  */
 public final class LiveRun {
     /** The maximum number of events in an interactive run. Longer runs belong in {@code sim run}. */
@@ -110,15 +110,15 @@ public final class LiveRun {
         returnTo(new Point(0, moves));
     }
 
-    /** Runs with the scenario's seed to this moment, and at least until all processes have been started. */
+    /** Runs the scenario with its seed until {@code fromNanos}, and at least until all processes have started. */
     public LiveRun(Scenario scenario, long fromNanos) {
         this(scenario, List.of(), fromNanos, false);
     }
 
     /**
-     * Runs with these moves to this moment, and at least to the last move.
+     * Runs the scenario with these moves until {@code fromNanos}, and at least until the last move.
      *
-     * @param brief leaves the kernels' states out of the trace, for long runs and large clusters
+     * @param brief whether to omit the kernels' states from the trace, which helps in long runs and large clusters
      */
     public LiveRun(Scenario scenario, List<Move> moves, long fromNanos, boolean brief) {
         this(scenario, () -> Choices.seeded(scenario.seed()), moves, brief);
@@ -183,7 +183,7 @@ public final class LiveRun {
         execution.advance(simulation().events() + events);
     }
 
-    /** Continues automatically for this time, and at least to the next event. */
+    /** Continues automatically for {@code nanos} of virtual time, and at least to the next event. */
     public void pass(long nanos) {
         saveUndoPoint();
         long until = simulation().now() + nanos;
@@ -229,7 +229,7 @@ public final class LiveRun {
         }
     }
 
-    /** Undoes the last step or move; no effect at the beginning. */
+    /** Undoes the last step or move. Does nothing if there is none. */
     public void undo() {
         if (!undoStack.isEmpty()) {
             returnTo(undoStack.pop());

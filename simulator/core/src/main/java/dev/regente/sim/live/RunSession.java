@@ -63,7 +63,7 @@ public final class RunSession {
     /**
      * Creates a session for this run.
      *
-     * @param run null for none; {@link #open} must then be called first
+     * @param run the initial run, or null if the first call will be {@link #open}
      */
     public RunSession(LiveRun run, RunStore store) {
         this.run = run;
@@ -190,7 +190,7 @@ public final class RunSession {
                         .filter(each -> each.toString().equals(action))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("unknown action \"" + action + "\""));
-                run.move(move, move.targetsEvent() ? what : node(what), other(move, what, ask));
+                run.move(move, move.targetsEvent() ? what : requireNode(what), other(move, what, ask));
             }
         }
     }
@@ -200,7 +200,7 @@ public final class RunSession {
         return switch (move) {
             case DELAY, PAUSE -> clamp(1, ask.get("other", PAUSE_MILLIS, Long::valueOf), HOUR_MILLIS) * MILLI;
             case CUT, HEAL -> {
-                long other = node(ask.get("other", 0L, Long::valueOf));
+                long other = requireNode(ask.get("other", 0L, Long::valueOf));
                 if (other == what) {
                     throw new IllegalArgumentException(
                             "a link needs two different nodes, but node " + what + " was given twice");
@@ -215,7 +215,7 @@ public final class RunSession {
         return Math.max(least, Math.min(most, value));
     }
 
-    private long node(long number) {
+    private long requireNode(long number) {
         if (run.simulation().nodes().stream().noneMatch(node -> node.number() == number)) {
             throw new IllegalArgumentException("there is no node " + number);
         }
@@ -271,7 +271,11 @@ public final class RunSession {
                 .withWholeText("scenario", run.scenario().name())
                 .with("seed", Long.toString(run.scenario().seed()))
                 .withWholeText("yaml", ScenarioYaml.write(run.scenario()))
-                .with("nodes", run.simulation().nodes().stream().map(this::node).toList())
+                .with(
+                        "nodes",
+                        run.simulation().nodes().stream()
+                                .map(this::describeNode)
+                                .toList())
                 .with("cuts", cuts())
                 .with("changesMembers", run.changesMembers());
         if (withWaiting) {
@@ -288,14 +292,16 @@ public final class RunSession {
         return state;
     }
 
-    private JsonLine node(NodeId node) {
+    private JsonLine describeNode(NodeId node) {
         return new JsonLine()
                 .with("id", node.number())
                 .with("up", run.simulation().isUp(node))
                 .with("paused", run.simulation().isPaused(node));
     }
 
-    /** Returns the links that lose messages; {@code oneWay} if only those from {@code a} to {@code b} are lost. */
+    /**
+     * Lists the cut links. An entry has the flag {@code oneWay} if only messages from {@code a} to {@code b} are lost.
+     */
     private List<JsonLine> cuts() {
         List<JsonLine> cuts = new ArrayList<>();
         List<NodeId> nodes = run.simulation().nodes();

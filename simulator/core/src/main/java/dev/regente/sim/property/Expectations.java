@@ -64,9 +64,10 @@ public final class Expectations implements Checker {
     private final Set<String> names = new TreeSet<>();
 
     /**
-     * Checks the expectations for the scenario's safety level.
+     * Creates a checker for the expectations that apply at the scenario's safety level.
      *
-     * @param lastFaultEnd gives the end of the last fault so far; a later moment than now if one lasts or is scheduled
+     * @param lastFaultEnd supplies the time at which the last known fault ends; that time is in the future while a
+     *     fault is active or scheduled
      */
     public Expectations(
             Scenario scenario, PropositionEvaluator propositions, LeaderView view, LongSupplier lastFaultEnd) {

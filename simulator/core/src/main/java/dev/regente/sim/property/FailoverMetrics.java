@@ -11,8 +11,8 @@ import java.util.TreeMap;
 
 /**
  * Measures the first failover of a run: the time from the crash of the leader to the first suspicion, to the next
- * leader, and to the moment at which all running nodes agree. Counts suspicions of running nodes. Must be called after
- * the {@link LeaderView}.
+ * leader, and to the moment at which all running nodes agree. It also counts false suspicions, which are suspicions of
+ * running nodes. It must observe each event after the {@link LeaderView}.
  */
 public final class FailoverMetrics implements Checker {
     private static final long NEVER = -1;
@@ -33,7 +33,7 @@ public final class FailoverMetrics implements Checker {
     private NodeId leader;
 
     /**
-     * Creates a checker that reads the leaders from this view, and measures from this moment on.
+     * Creates a checker that reads the leaders from {@code view}, and starts measuring at {@code fromNanos}.
      *
      * @param namesSuspects whether the algorithm is known to publish its suspicions; if false, false suspicions are
      *     reported only once a node has published a suspicion

@@ -56,7 +56,10 @@ public final class LeaderView implements Checker {
         this(null);
     }
 
-    /** Creates the view of a run that begins with this leader, which does not count as an election; null for none. */
+    /**
+     * Creates the view of a run that begins with {@code initialLeader}, or without a leader if it is null. The initial
+     * leader does not count as an election.
+     */
     public LeaderView(NodeId initialLeader) {
         this.initialLeader = initialLeader;
     }

@@ -46,12 +46,12 @@ public final class PropositionEvaluator implements Checker {
         }
     }
 
-    /** Notes that a checker found this property broken. */
+    /** Records that a checker has found a violation of this property. */
     public void noteBroken(String property) {
         broken.add(property);
     }
 
-    /** Notes a write by a node that was not the latest leader. */
+    /** Records a write by a node that was not the latest leader. */
     public void noteStaleWrite(boolean accepted) {
         if (accepted) {
             staleAccepted++;

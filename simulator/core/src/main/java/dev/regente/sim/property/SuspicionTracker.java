@@ -35,12 +35,12 @@ final class SuspicionTracker implements Checker {
         }
     }
 
-    /** Returns whether this node has suspected the other one and not trusted it since. */
+    /** Returns whether {@code node} has suspected {@code other} and has not trusted it again since. */
     boolean suspects(NodeId node, NodeId other) {
         return suspects.getOrDefault(node, Set.of()).contains(other);
     }
 
-    /** Returns how often any node has suspected this one. */
+    /** Returns how often any node has suspected {@code node}. */
     long count(NodeId node) {
         return counts.getOrDefault(node, 0L);
     }

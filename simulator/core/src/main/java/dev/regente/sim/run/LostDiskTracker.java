@@ -67,8 +67,8 @@ final class LostDiskTracker {
     }
 
     private void checkVoterDisks(List<NodeId> hit, World world) {
-        // A former sole voter can lead without any peer accepting its disk, so it may contradict votes that it has
-        // lost.
+        // A former sole voter can become leader without asking any peer, so it may contradict the votes that were lost
+        // with its disk.
         if (hit.stream().anyMatch(system::wasOnlyVoter)) {
             assumptions.markBroken(Assumption.HONEST_DISK, "a node that was the only voter has an old or empty disk");
         }

@@ -10,9 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** Applies the active faults that affect individual messages: {@code match} faults, slow links and clogged links. */
+/**
+ * Applies the active faults that affect individual messages: {@code match} faults, slow links, and clogged links, which
+ * hold messages back and deliver them later.
+ */
 final class MessageFaults implements Interceptor {
-    /** An active fault, and the messages that it hits. */
+    /** An active fault, and the messages that it affects. */
     private static final class Rule {
         final int number;
         final MessagePattern messages;

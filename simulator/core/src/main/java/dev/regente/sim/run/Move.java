@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param atEvents the number of events after which the move is applied
  * @param what the id of the waiting event, or the number of the node
- * @param other the other node of a link; or a duration in nanoseconds; otherwise 0
+ * @param other the node at the other end of the link, or a duration in nanoseconds, or 0 if the action needs neither
  */
 public record Move(long atEvents, Action action, long what, long other) {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,18}) ([a-z]+) ([0-9]{1,18})(?: ([0-9]{1,18}))?");

@@ -51,7 +51,9 @@ final class RandomFaults {
         this.weights = every.swarm() ? drawKindSubset(every.pick(), choices) : every.pick();
     }
 
-    /** Keeps each kind with a probability of one half, and at least one. */
+    /**
+     * Draws a subset of the fault kinds. Each kind is kept with a probability of one half, and at least one is kept.
+     */
     private static SortedMap<Chaos, Integer> drawKindSubset(SortedMap<Chaos, Integer> pick, Choices.Stream choices) {
         SortedMap<Chaos, Integer> kept = new TreeMap<>();
         pick.forEach((kind, weight) -> {
@@ -193,7 +195,10 @@ final class RandomFaults {
         apply(new Fault.Partition(now(), List.of(one, other), now() + lasting));
     }
 
-    /** Clogs some nodes one after the other and releases them in another order (after FoundationDB's tester). */
+    /**
+     * Holds back the messages of some nodes (clogs them), one node after the other, and releases them in another order.
+     * FoundationDB's simulator calls this swizzle-clogging.
+     */
     private void swizzle(long lasting) {
         for (NodeId node : simulation.nodes()) {
             if (choices.choose(2) == 1) {

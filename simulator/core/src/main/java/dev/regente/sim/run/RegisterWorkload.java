@@ -92,7 +92,7 @@ final class RegisterWorkload implements Checker {
         return simulation.now() < scenario.warmUpNanos() ? 0 : 1;
     }
 
-    /** Schedules an action of this process. A pause delays it; the end of the process cancels it. */
+    /** Schedules an action in a node's process. A pause of the process delays the action, and a crash cancels it. */
     private void scheduleOnNode(long nanos, NodeId node, int incarnation, Runnable action) {
         simulation.at(simulation.now() + nanos, s -> runUnlessPaused(node, incarnation, action));
     }

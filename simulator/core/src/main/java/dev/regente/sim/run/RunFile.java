@@ -20,20 +20,21 @@ import java.util.zip.CRC32;
  * <ul>
  *   <li>{@code regente-run 4}: the version of the format. Older versions imply older behaviour. Up to version 2, a
  *       connection could close before its last messages arrived. Up to version 3, nominations were not staggered, the
- *       sales log resent after fixed times, a large ring had an event for each connection, and
+ *       sales log resent after fixed times, a ring of more than 100 nodes had an event for each connection, and
  *       {@code cluster.legacy-textbook} applied
  *   <li>{@code regente}: optional; the version of the program that recorded it
- *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
- *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
+ *   <li>{@code jdk}, {@code system}: the Java version that recorded the run, and the simulated system
+ *   <li>{@code digest}, {@code fingerprint}: the SHA-256 of the scenario, and the hash of the whole run
  *   <li>{@code violation}: the first violation, or {@code none}
- *   <li>{@code ingredients}, {@code trail EVERY COUNT}: optional; fingerprints of times, nodes, kinds, messages,
- *       effects and states, and after every {@code EVERY} events
+ *   <li>{@code ingredients}, {@code trail EVERY COUNT}: optional; separate fingerprints of the times, nodes, event
+ *       kinds, messages, effects and states, followed by an intermediate hash after every {@code EVERY} events
  *   <li>{@code moves N}: optional; manual steps in {@code sim serve}, such as {@code 201 lose 3512}: after 201 events
  *       the waiting event 3512, a message, is lost
  *   <li>{@code scenario LINES}: the scenario as canonical YAML
  *   <li>{@code labels COUNT}: the names of the streams of choices
  *   <li>{@code choices COUNT}: base64 of two numbers for each choice: the index of its label, and its distance from the
- *       smallest value; seven bits a byte, the lowest first, the eighth bit set in all but the last
+ *       smallest value. Each number is a varint: seven bits per byte, lowest first, with the eighth bit set in all
+ *       bytes but the last
  *   <li>{@code end}: CRC-32 of everything before it
  * </ul>
  *
@@ -77,7 +78,8 @@ public record RunFile(
     }
 
     /**
-     * Returns the version of the running program with its commit, as {@code regente} sets it; null in other programs.
+     * Returns the version of the running program with its commit, which the {@code regente} command sets. Returns null
+     * in other programs.
      */
     public static String thisProgram() {
         return System.getProperty("regente.version");
@@ -125,7 +127,7 @@ public record RunFile(
         return new RunFile(scenario, choices, fingerprint, violation, other, program, jdk, moves);
     }
 
-    /** Formats the file. */
+    /** Returns the text of the {@code .run} file. */
     public String write() {
         StringBuilder out = new StringBuilder(4096);
         int format = oldestFormat();
@@ -303,7 +305,8 @@ public record RunFile(
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
-                throw lines.error("expected the fingerprint \"" + name + "...\" in the line of ingredients");
+                throw lines.error(
+                        "expected the fingerprint \"" + name + "...\" in the line that starts with \"ingredients\"");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }

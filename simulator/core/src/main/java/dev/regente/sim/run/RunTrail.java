@@ -52,7 +52,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
             hashes[size++] = (int) simulation.fingerprint().low();
         }
 
-        /** Returns the trail; available after the run. */
+        /** Builds the trail. Call this after the run has ended. */
         public RunTrail trail() {
             int every = Math.max(1, (size + MAX_HASHES - 1) / MAX_HASHES);
             List<Integer> kept = new ArrayList<>();
@@ -81,7 +81,10 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
         }
     }
 
-    /** Describes which ingredients differ, in one sentence; empty if either trail lacks them. */
+    /**
+     * Describes in one sentence which kinds of input (times, nodes and so on) differ between the two runs. The result
+     * is empty if either trail lacks the separate fingerprints.
+     */
     public Optional<String> ingredients(RunTrail now) {
         if (apart.isEmpty() || now.apart.isEmpty()) {
             return Optional.empty();

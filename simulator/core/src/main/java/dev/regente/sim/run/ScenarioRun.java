@@ -128,8 +128,8 @@ public final class ScenarioRun {
     /**
      * Runs with these choices.
      *
-     * @param more more checkers, called after all others
-     * @param mostEvents a run with more events ends with the violation {@code event-limit}
+     * @param more additional checkers, which are called after all others
+     * @param mostEvents the event limit; a run with more events ends with the violation {@code event-limit}
      */
     public Outcome run(Choices choices, List<? extends Checker> more, long mostEvents) {
         return run(new PreparedRun(choices, true), List.of(), more, mostEvents);
@@ -226,7 +226,7 @@ public final class ScenarioRun {
     /**
      * Sets up a run, for callers that also need its system or its expectations.
      *
-     * @param hashed whether it has a fingerprint
+     * @param hashed whether to compute a fingerprint of the run
      */
     public Begun begin(Choices choices, boolean hashed) {
         PreparedRun run = new PreparedRun(choices, hashed);
@@ -315,7 +315,10 @@ public final class ScenarioRun {
         return 100_000 + EVENTS_PER_NODE_AND_SECOND * scenario.cluster().ids().size() * seconds;
     }
 
-    /** Runs the scenario twice and compares event by event; empty if both runs are identical. */
+    /**
+     * Checks determinism: runs the scenario twice and compares the runs event by event. Returns the first difference,
+     * or an empty result if both runs are identical.
+     */
     public Optional<TwinRun.Difference> twin() {
         return twin(() -> Choices.seeded(scenario.seed()));
     }

@@ -133,12 +133,14 @@ public final class Stepper {
         return simulation;
     }
 
-    /** Returns the states of the parts of this node after its last event; empty before its first. */
+    /**
+     * Returns the state of each of the node's kernels after its last event. The map is empty before its first event.
+     */
     public Map<String, Value> state(NodeId node) {
         return states.getOrDefault(node, Map.of());
     }
 
-    /** Returns the states of the parts of this node before its last event. */
+    /** Returns the state of each of the node's kernels before its last event. */
     public Map<String, Value> stateBefore(NodeId node) {
         return before.getOrDefault(node, Map.of());
     }

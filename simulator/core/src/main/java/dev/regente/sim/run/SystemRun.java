@@ -31,7 +31,7 @@ public interface SystemRun {
      * Prepares the state at time zero, such as an agreed leader, with {@link Simulation#settle}. Called before checkers
      * are added.
      *
-     * @throws dev.regente.sim.scenario.ScenarioException if that is impossible
+     * @throws dev.regente.sim.scenario.ScenarioException if that state cannot be reached
      */
     default void settle(Simulation simulation) {}
 
@@ -56,7 +56,10 @@ public interface SystemRun {
         return new LeaderView();
     }
 
-    /** Returns the present leader, for faults that hit the leader; empty if there is none or it is not clear. */
+    /**
+     * Returns the present leader, for faults that target the leader. The result is empty if there is no leader or it is
+     * ambiguous.
+     */
     default Optional<NodeId> leader(World world) {
         return Optional.ofNullable(leaderView().leader(world));
     }
@@ -84,8 +87,8 @@ public interface SystemRun {
     }
 
     /**
-     * Returns the voters that the cluster has, or will have after the last change. Called only if it
-     * {@link #changesMembers}.
+     * Returns the voters that the cluster has, or will have after the last change. Called only if {@link
+     * #changesMembers} is true.
      */
     default List<NodeId> voters(World world) {
         return world.nodes();
@@ -122,7 +125,10 @@ public interface SystemRun {
         return 0;
     }
 
-    /** Returns whether the kernels support an oracle as failure detector ({@code cluster.detector}). */
+    /**
+     * Returns whether the kernels support an oracle, a simulated failure detector that knows which nodes are down
+     * ({@code cluster.detector}).
+     */
     default boolean takesDetector() {
         return false;
     }

@@ -13,7 +13,7 @@ import java.util.ServiceLoader;
  */
 public interface SystemUnderTest {
 
-    /** Returns the name in a scenario, after {@code system:}; in lower case with hyphens. */
+    /** Returns the name that selects this system in a scenario's {@code system} key, in lower case with hyphens. */
     String name();
 
     /** Returns a description in one line, for {@code sim list}. */
@@ -34,7 +34,7 @@ public interface SystemUnderTest {
         return false;
     }
 
-    /** Returns all systems on the class path, by name. */
+    /** Returns all systems on the class path, sorted by name. */
     static List<SystemUnderTest> all() {
         List<SystemUnderTest> found = new ArrayList<>();
         ServiceLoader.load(SystemUnderTest.class).forEach(found::add);

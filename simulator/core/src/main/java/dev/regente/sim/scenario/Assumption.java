@@ -8,9 +8,9 @@ import java.util.Locale;
  * not fail the run.
  */
 public enum Assumption {
-    /** No process ends. */
+    /** No process crashes. */
     NO_CRASH,
-    /** A process that has ended stays down. */
+    /** A process that has crashed stays down. */
     NO_RESTART,
     /** Writes that were reported as durable are still there after a restart, unless the disk is replaced. */
     HONEST_DISK,
@@ -21,7 +21,7 @@ public enum Assumption {
      * each was restored from a backup only once.
      */
     MAJORITY_OF_DISKS,
-    /** No message is lost: by the network, a cut link or damage. */
+    /** No message is lost, whether in the network, on a cut link or through corruption. */
     NO_LOSS,
     /** No message arrives twice. */
     NO_DUPLICATES,
@@ -41,7 +41,7 @@ public enum Assumption {
     ACCURATE_DETECTOR,
     /** At most one node starts an election. */
     ONE_STARTER,
-    /** No rule of the algorithm is left out. */
+    /** No rule of the algorithm is disabled. */
     ALL_RULES;
 
     /** Returns the name that the documentation uses, such as {@code no-loss}. */

@@ -6,8 +6,8 @@ import dev.regente.sim.core.FailureDetector;
  * The kind of failure detector that a scenario selects in {@code cluster.detector}, in the classification of Chandra
  * and Toueg.
  *
- * @param accurateFromNanos for {@code EVENTUALLY_PERFECT} the time after which it never suspects a running process;
- *     otherwise 0
+ * @param accurateFromNanos the time after which an {@code EVENTUALLY_PERFECT} detector never suspects a running
+ *     process; 0 for the other kinds
  */
 public record Detector(Kind kind, long accurateFromNanos) {
 
@@ -31,7 +31,10 @@ public record Detector(Kind kind, long accurateFromNanos) {
         return new Detector(Kind.EVENTUALLY_PERFECT, fromNanos);
     }
 
-    /** Returns whether an oracle reports crashes, instead of silence and connections. */
+    /**
+     * Returns whether this detector is an oracle: the simulator tells the nodes about crashes, so they need not infer
+     * them from timeouts and closed connections.
+     */
     public boolean oracle() {
         return kind != Kind.TIMEOUT;
     }

@@ -19,12 +19,12 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     /**
      * A set of goals, grouped by when they must be true.
      *
-     * @param always true after every event
-     * @param eventually true at some moment, at most this long after the last fault
-     * @param leadsTo whenever one proposition is true, another becomes true within a time
-     * @param sometimes true at some moment
-     * @param leaderAt the only leader at a moment; null for none
-     * @param holdsAt true at a given moment
+     * @param always the propositions that must be true after every event
+     * @param eventually the propositions that must become true within a time limit after the last fault
+     * @param leadsTo the pairs of propositions in which the second must follow the first within a time limit
+     * @param sometimes the propositions that must be true at some moment
+     * @param leaderAt the expected leaders at given moments
+     * @param holdsAt the propositions that must be true at given moments
      */
     public record Goals(
             List<Proposition> always,

@@ -37,7 +37,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         this(setting, "kernel");
     }
 
-    /** Creates the kernel of a node with this setting, with a name for its saved states. */
+    /** Creates the kernel of one node; {@code name} labels its saved states. */
     protected AlgorithmKernel(Setting setting, String name) {
         this.setting = setting;
         this.self = setting.self();
@@ -62,12 +62,12 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         return -1;
     }
 
-    /** Makes this node the leader, and publishes that if it is new. */
+    /** Makes this node the leader, and publishes the change unless the node is already the leader. */
     protected final void lead() {
         lead(0);
     }
 
-    /** Makes this node the leader in this term, and publishes that if it is new. */
+    /** Makes this node the leader in {@code term}, and publishes the change unless it already leads in that term. */
     protected final void lead(long term) {
         if (leading && ledTerm == term) {
             return;
@@ -80,7 +80,9 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         host.publish(new ElectionNotice.LeaderChanged(self, term, false, "elected"));
     }
 
-    /** Makes this node follow another one, or no node (null), and publishes that if it is new. */
+    /**
+     * Makes this node follow {@code other}, or no leader if {@code other} is null, and publishes any change of leader.
+     */
     protected final void follow(NodeId other) {
         if (other == null ? leader == null : other.equals(leader)) {
             return;
@@ -97,7 +99,9 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         }
     }
 
-    /** Leads if this is the id of this node; otherwise follows the node with this id. */
+    /**
+     * Accepts the node {@code id} as the winner: this node leads if the id is its own, and otherwise follows that node.
+     */
     protected final void decide(int id) {
         if (id == self.number()) {
             lead();
@@ -106,7 +110,10 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         }
     }
 
-    /** Lists the fields of the algorithm's state; see {@link StateFields}. Every field that changes must be listed. */
+    /**
+     * Saves or restores the algorithm's fields, depending on the mode of {@code state}; see {@link StateFields}. A
+     * subclass must pass every field that changes.
+     */
     protected void fields(StateFields state) {}
 
     /** Returns the state of the subclass, without that of this base class; by default its {@link #fields}. */

@@ -17,8 +17,8 @@ import java.util.TreeSet;
  * <p>Assumes FIFO links, no loss, no pauses, and that a live node answers a call within the timeout: a silent node has
  * crashed. A call takes two messages, or one if it is not answered. A node that gets an answer from a higher one does
  * nothing more. The procedures Check and Timeout, which detect failures, run only with a heartbeat; their messages do
- * not count as election messages. The calls of one step are sent together, but those to higher nodes one after the
- * other, from the next higher upwards.
+ * not count as election messages. The calls of one step are sent at the same time, except that higher nodes are called
+ * one after the other, in ascending order.
  */
 public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private static final String CALL = "CALL";
@@ -45,8 +45,8 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     /**
      * A call or its answer.
      *
-     * @param number the number of the step that it belongs to; repeated in the answer
-     * @param yes the content of the answer
+     * @param number the number of the step to which the call belongs; the answer repeats it
+     * @param yes whether the answer is positive
      */
     public record Message(Procedure procedure, long number, boolean answer, boolean yes) implements CountedMessage {
         @Override

@@ -6,14 +6,14 @@ import dev.regente.election.kernel.StateFields;
 import java.util.List;
 
 /**
- * The modified Bully of M. S. Kordafshari et al., 2005, and similar algorithms, reconstructed. The node that starts
- * asks all higher nodes (ELECTION), collects their answers (OK) for the time T1, and grants leadership to the highest
- * of them (GRANT). That node announces itself to all lower nodes (COORDINATOR). The other nodes that answered do
- * nothing.
+ * The modified Bully of M. S. Kordafshari et al., 2005, reconstructed from the descriptions of this and similar
+ * algorithms. The node that starts asks all higher nodes (ELECTION), collects their answers (OK) for the time T1, and
+ * grants leadership to the highest of them (GRANT). That node announces itself to all lower nodes (COORDINATOR). The
+ * other nodes that answered do nothing.
  *
  * <p>Assumes what Bully assumes, and a single starter. T1 is the timeout; a starter that receives no COORDINATOR for
- * twice that time starts again. Messages, if the highest node has crashed and node i starts: 2(n-i) + n-2; if no node
- * is down: 2(n-i) + n. It needs no majority either, so what breaks Bully breaks it too.
+ * twice that time starts again. If node i starts, the election takes 2(n-i) + n-2 messages when the highest node has
+ * crashed, and 2(n-i) + n when no node is down. Like Bully, it needs no majority, so it fails under the same faults.
  */
 public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     private static final String T1 = "T1";

@@ -6,10 +6,13 @@ package dev.regente.sim.algorithm.paper;
  */
 public interface CountedMessage {
 
-    /** Returns the name under which the message is counted and traced: that of the paper, in capitals. */
+    /**
+     * Returns the name under which the message is counted and traced, which is its name in the paper in capital
+     * letters.
+     */
     String type();
 
-    /** Returns the purpose of the message; the same for all messages of one type. */
+    /** Returns the category under which the message is counted. It must be the same for all messages of one type. */
     default Purpose purpose() {
         return Purpose.ELECTION;
     }

@@ -8,10 +8,11 @@ import java.util.List;
 /**
  * The echo algorithm with extinction, for any connected network (G. Tel, <i>Introduction to Distributed Algorithms</i>,
  * 2nd edition, 2000, chapter 7; W. Fokkink, <i>Distributed Algorithms: An Intuitive Approach</i>, 2nd edition, 2018,
- * section 9.3). Each starter sends a wave with its id through the network. A node joins a wave if its id is the largest
- * so far: it passes the wave to its other neighbours (EXPLORER), and when all of them have sent a message of the wave,
- * it answers the neighbour from which the wave came (ECHO). It ignores messages of smaller waves, which therefore die
- * out. The starter that has heard its own wave from all neighbours leads, and announces that over all links.
+ * section 9.3). Each node that starts the election (a starter) sends a wave with its id through the network. A node
+ * joins a wave if its id is the largest so far: it passes the wave to its other neighbours (EXPLORER), and when all of
+ * them have sent a message of the wave, it answers the neighbour from which the wave came (ECHO). It ignores messages
+ * of smaller waves, which therefore die out. The starter that has heard its own wave from all neighbours leads, and
+ * announces that over all links.
  *
  * <p>Assumes links in both directions and no failures; links need not be FIFO. A node knows only its neighbours.
  * Messages in a network with m links: exactly 2m if one node starts, at most 2m for each starter, and 2m to announce.
@@ -76,7 +77,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
         send(Kind.EXPLORER, id, from);
     }
 
-    /** Sends a message to all neighbours but this one. */
+    /** Sends a message to all neighbours other than {@code except}, which may be null. */
     private void send(Kind kind, int id, NodeId except) {
         for (NodeId neighbour : neighbours) {
             if (!neighbour.equals(except)) {

@@ -6,8 +6,9 @@ import dev.regente.election.kernel.StateFields;
 /**
  * The bidirectional ring election of D. S. Hirschberg, J. B. Sinclair, <i>Decentralized Extrema-Finding in Circular
  * Configurations of Processors</i>, Communications of the ACM 23(11), 1980. In phase k a candidate sends a probe over
- * 2^k links in both directions. A larger starter discards the probe; the node at its end replies. With both replies the
- * candidate begins phase k + 1. A candidate that receives its own probe is the largest starter.
+ * 2^k links in both directions. A node with a larger id that also started the election (a starter) discards the probe;
+ * otherwise the last node on its path replies. With both replies the candidate begins phase k + 1. A candidate that
+ * receives its own probe is the largest starter.
  *
  * <p>Assumes a ring in both directions, no failures; links need not be FIFO. The number of messages depends only on the
  * ring, not on the schedule: at most 8n + 8 ceil(n lg n), and n to announce.

@@ -13,10 +13,10 @@ import java.util.TreeSet;
  * coordinator; at first each node is the coordinator of its own group. A coordinator looks for others and invites them
  * and their members into a new group; the highest does so first.
  *
- * <p>Promises one coordinator for each group, not one for all nodes: each side of a partition has its own. A group is
- * identified by (node, counter). The counter is durable, and every message that matters names its group. Starters look
- * for other coordinators once, at the start. With a heartbeat all coordinators do so in every period, and members ask
- * whether their coordinator is still there.
+ * <p>The algorithm guarantees one coordinator for each group, not one for all nodes: each side of a partition has its
+ * own. A group is identified by (node, counter). The counter is durable, and every message that matters names its
+ * group. The nodes that start the election look for other coordinators once, at the start. With a heartbeat all
+ * coordinators do so in every period, and members ask whether their coordinator is still there.
  */
 public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     private static final String STORE = "counter";

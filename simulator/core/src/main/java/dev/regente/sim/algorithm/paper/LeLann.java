@@ -4,9 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * The ring election of G. Le Lann, <i>Distributed Systems: Towards a Formal Approach</i>, IFIP Congress 1977. Each
- * starter sends its id around the ring and remembers the largest id that it receives. When its own id returns, it has
- * received all others, and the largest leads.
+ * The ring election of G. Le Lann, <i>Distributed Systems: Towards a Formal Approach</i>, IFIP Congress 1977. Each node
+ * that starts the election (a starter) sends its id around the ring and remembers the largest id that it receives. When
+ * its own id returns, it has received all others, and the largest leads.
  *
  * <p>Assumes a ring in one direction, FIFO links, no failures, and that starters start before they receive a message.
  * Messages: exactly n for each starter. There is no announcement: a node that did not start follows the largest id that

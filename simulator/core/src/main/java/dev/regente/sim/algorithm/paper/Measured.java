@@ -7,14 +7,15 @@ import dev.regente.election.kernel.Notice;
  * with this name, from all nodes, as {@code measured.NAME}.
  *
  * @param name the name in the report; for a duration it ends in {@code Millis}
- * @param value the value, in the unit that the name says
+ * @param value the value, in the unit that {@code name} indicates
  */
 public record Measured(String name, double value) implements Notice {
 
     /** Rejects NaN and infinite values, which would make the mean meaningless. */
     public Measured {
         if (!Double.isFinite(value)) {
-            throw new IllegalArgumentException("the measurement " + name + " is " + value + ", which is no number");
+            throw new IllegalArgumentException(
+                    "the measurement " + name + " is " + value + ", but must be a finite number");
         }
     }
 }

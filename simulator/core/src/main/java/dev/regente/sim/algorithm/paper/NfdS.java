@@ -11,8 +11,9 @@ import dev.regente.sim.scenario.ScenarioException;
 
 /**
  * The failure detector NFD-S: W. Chen, S. Toueg, M. K. Aguilera, <i>On the Quality of Service of Failure Detectors</i>,
- * IEEE Transactions on Computers 51(5), 2002. Heartbeat i is sent at i eta. From freshness point i eta + delta to the
- * next, the monitor trusts the sender if and only if it has received heartbeat i or a later one.
+ * IEEE Transactions on Computers 51(5), 2002. Heartbeat i is sent at the time i * eta, where eta is the period. From
+ * the time i * eta + delta (a freshness point) until the next such point, the monitor trusts the sender if and only if
+ * it has received heartbeat i or a later one.
  *
  * <p>Assumes clocks that run at the same rate from the same zero. The first node sends; every other node monitors it
  * and publishes {@code Suspected} and {@code Trusted}. A crash is detected within eta + delta. As long as the sender

@@ -14,10 +14,10 @@ import java.util.TreeSet;
  * and requests the votes of all others. A node grants one vote in a term, to the first candidate that asks, and answers
  * when the vote is durable. A candidate with votes of a majority of all configured nodes leads.
  *
- * <p>Gives one leader in a term under any delay, loss, duplication and restart. T is the timeout; with the setting
- * {@code range} the time is drawn from [T, T + range] instead. Starters do not wait for the first time-out. Without a
- * heartbeat a leader announces itself once, and a node that knows a leader has no time-out. Messages, with one node
- * crashed and no split vote: 3n-4.
+ * <p>It guarantees at most one leader per term under any delay, loss, duplication and restart. T is the timeout; with
+ * the setting {@code range} the time is drawn from [T, T + range] instead. The nodes that the scenario names as
+ * starters become candidates without waiting for the first timeout. Without a heartbeat a leader announces itself once,
+ * and a node that knows a leader has no time-out. Messages, with one node crashed and no split vote: 3n-4.
  */
 public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private static final String STORE = "vote";
@@ -75,7 +75,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
         });
         if (setting.initialLeader() != null) {
             term = initialTerm();
-            votedFor = setting.initialLeader(); // all nodes voted for it, and the votes are on disk
+            votedFor = setting.initialLeader(); // all nodes voted for the initial leader, and the votes are on disk
             host.persist(STORE, Value.rec("vote").with("term", term).with("votedFor", votedFor));
         }
         super.started(restored, identity, current);

@@ -43,7 +43,7 @@ public sealed interface RingMessage extends CountedMessage {
         }
     }
 
-    /** The answer to a probe that has crossed all its links. */
+    /** The answer to a probe that has travelled its full distance. */
     record Reply(int id, int phase, boolean forward) implements RingMessage {
         @Override
         public String type() {

@@ -132,7 +132,7 @@ public record Setting(
      * Returns the boolean with this name in {@code cluster.settings}, {@code true} or {@code false}.
      *
      * @param otherwise the result if the scenario does not set it
-     * @throws ScenarioException if it is another text
+     * @throws ScenarioException if the value is neither of these
      */
     public boolean flag(String name, boolean otherwise) {
         return setting(name, otherwise, text -> {
@@ -153,12 +153,12 @@ public record Setting(
     }
 
     /**
-     * Returns the list with this name in {@code cluster.settings}; a single value is a list of one. Empty if the
-     * scenario does not set it.
+     * Returns the list with this name in {@code cluster.settings}; a single value counts as a list with one item. The
+     * list is empty if the scenario does not set it.
      *
      * @param item converts an item, such as {@code Units::nanos} or {@code Long::valueOf}; it throws {@code
-     *     IllegalArgumentException} for a wrong one
-     * @throws ScenarioException if an item is wrong
+     *     IllegalArgumentException} for an invalid item
+     * @throws ScenarioException if an item is invalid
      */
     public <T> List<T> list(String name, Function<String, T> item) {
         String text = settings.getOrDefault(name, "[]");
@@ -176,9 +176,10 @@ public record Setting(
     }
 
     /**
-     * Rejects settings with other names, so that a misspelt name does not silently leave the default.
+     * Checks that {@code cluster.settings} has only the {@code known} names, so that a misspelt name does not silently
+     * leave the default in effect.
      *
-     * @throws ScenarioException with the unknown name
+     * @throws ScenarioException if a setting has another name
      */
     public void only(String... known) {
         for (String name : settings.keySet()) {
@@ -240,7 +241,10 @@ public record Setting(
         return nodes.stream().filter(node -> node.compareTo(self) < 0).sorted().toList();
     }
 
-    /** Returns the node this many places further in the direction of travel, or against it if negative. */
+    /**
+     * Returns the node that is {@code places} positions ahead of this node on the ring, or behind it if the number is
+     * negative.
+     */
     public NodeId ahead(int places) {
         return nodes.get(Math.floorMod(index + places, nodes.size()));
     }

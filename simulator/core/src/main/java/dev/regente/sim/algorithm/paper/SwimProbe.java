@@ -40,7 +40,7 @@ public final class SwimProbe implements Kernel<SwimProbe.Message> {
     private final long periodNanos;
     private NodeId asked;
 
-    /** Creates the kernel of a node with this setting, with this period; the first period begins at the start. */
+    /** Creates the kernel of one node, which sends a probe when it starts and then every {@code periodNanos}. */
     public SwimProbe(Setting setting, long periodNanos) {
         this.setting = setting;
         this.periodNanos = periodNanos;

@@ -20,7 +20,8 @@ import java.util.stream.IntStream;
  *       are volunteers, only they remain. The expected number of rounds tends to 2.4417.
  * </ul>
  *
- * <p>Assumes FIFO links and no failures; all nodes take part, whatever the starters. Messages: n(n-1) in each round.
+ * <p>Assumes FIFO links and no failures; all nodes take part, even if the scenario names only some as starters.
+ * Messages: n(n-1) in each round.
  */
 public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
 
@@ -119,6 +120,10 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
         return winner;
     }
 
+    /**
+     * If any node volunteered, eliminates all that did not. Returns how many hops behind this node the only volunteer
+     * is, or -1 if there is not exactly one.
+     */
     private int onlyVolunteer() {
         int volunteers = Arrays.stream(drawn).sum();
         int winner = -1;

@@ -5,7 +5,8 @@ import dev.regente.election.kernel.StateFields;
 
 /**
  * The base class of algorithms for a ring in one direction whose active nodes compare temporary ids in phases. A node
- * that receives its own temporary id has won: that is the largest id of all starters. Other nodes only forward.
+ * that receives its own temporary id has won: that id is the largest of all nodes that started the election. Inactive
+ * nodes only forward messages.
  */
 abstract class TemporaryIdRing extends RingKernel {
     private final String firstType;
@@ -45,7 +46,7 @@ abstract class TemporaryIdRing extends RingKernel {
         announce(held);
     }
 
-    /** Ends a phase. A node that stays active begins the next one, with this temporary id. */
+    /** Ends a phase. If the node stays active, it begins the next phase with {@code id} as its temporary id. */
     final void endPhase(boolean staysActive, int id) {
         phases++;
         active = staysActive;

@@ -14,10 +14,10 @@ import java.util.List;
  * and announces that to all lower nodes (COORDINATOR).
  *
  * <p>Assumes a bound on delays, reliable links and correct crash detection. T1 is the timeout, and must be at least two
- * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. Until T1 after
- * it knows the coordinator, a late ELECTION does not make it hold a second one: without this guard the message counts
- * of the books do not hold. Messages, if the highest node has crashed and node i starts: (n-i)^2 + n-2 sent, whatever
- * the delays within the bound.
+ * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. For the time T1
+ * after a node has learned the coordinator, a late ELECTION message does not make it start a second election. Without
+ * this guard, the message counts would exceed those in the textbooks. Messages, if the highest node has crashed and
+ * node i starts: (n-i)^2 + n-2 sent, whatever the delays within the bound.
  *
  * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that
  * no higher node lives, and announces itself at once: n-2 messages.
@@ -171,7 +171,9 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
-    /** Called when an oracle suspects the peer; never without an oracle. */
+    /**
+     * Called when an oracle (a simulated failure detector) suspects the peer. Without an oracle, it is never called.
+     */
     @Override
     public void linkDown(NodeId peer, Host<Message> current) {
         if (peer.equals(leader())) {

@@ -9,7 +9,7 @@ import dev.regente.election.kernel.StateFields;
 abstract class TwoIdRing extends TemporaryIdRing {
     private final String secondType;
     private boolean second; // whether the node waits for b
-    private int first; // a
+    private int first; // the id a, which arrived first in this phase
 
     TwoIdRing(Setting setting, String name, String firstType, String secondType) {
         super(setting, name, firstType);
