@@ -52,7 +52,7 @@ public final class BullyNominator implements Nominator {
     private final PreVoteRound preVote;
     /** The higher nodes that have not answered yet. */
     private final TreeSet<NodeId> unanswered = new TreeSet<>();
-    /** The higher node that campaigns. */
+    /** The higher node whose campaign this node is waiting for, or null. */
     private NodeId awaited;
     /** Lower nodes that wait for an answer. */
     private final TreeMap<NodeId, Asker> waitingNodes = new TreeMap<>();
@@ -190,7 +190,7 @@ public final class BullyNominator implements Nominator {
         enterPhase(Phase.WAITING);
         awaited = higher;
         long longest = node.settings().timeoutNanos() * 4 + node.settings().barrierNanos();
-        // the higher node may need the vote of this one, which may have started later
+        // The higher node may need this node's vote, which a node without a disk cannot give just after its start.
         long ownWait = confirmation.waitAfterStartNanos();
         long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeNanos();
         node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));

@@ -158,7 +158,7 @@ public final class ClassicBully extends ClassicKernel {
             if (isLeader()) {
                 sendHeartbeat(from);
             } else if (!hasHeldElection) {
-                // only once: later each node finds out by itself whether the coordinator is alive
+                // Join only the first election. Later, this node detects a failed coordinator by itself.
                 holdElection();
             }
         } else if (body instanceof Alive) {

@@ -98,7 +98,10 @@ final class Admission {
         return node.votes() && !admitted();
     }
 
-    /** Why this voter is non-voting, or null if it is not. */
+    /**
+     * Returns why this node may not vote, or null if it may. These texts appear in recorded runs and must not change;
+     * {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
+     */
     String whyMute() {
         NodeId shownBy = voter.record().conflicts().staleBy();
         if (shownBy != null) {
@@ -190,7 +193,7 @@ final class Admission {
         }
     }
 
-    /** Repeats the questions to voters that have not answered, because a message may have been lost. */
+    /** Repeats the requests to voters that have not answered, because a message may have been lost. */
     void retry() {
         if (!admitted()) {
             if (replacing) {
@@ -211,12 +214,15 @@ final class Admission {
         sendGreeting(peer, isNonVoting() && !knowThisDisk.contains(peer));
     }
 
-    /** Sends a greeting that asks for one. */
+    /** Sends a greeting that asks the peer for a greeting in return. */
     void requestGreeting(NodeId peer) {
         sendGreeting(peer, true);
     }
 
-    /** Answers a greeting. The answer does not ask for another one: two nodes that do not know each other would never stop. */
+    /**
+     * Answers a greeting. The answer asks for no reply, because two nodes that do not know each other would otherwise
+     * greet each other for ever.
+     */
     void answerGreeting(NodeId peer) {
         sendGreeting(peer, false);
     }
@@ -251,7 +257,7 @@ final class Admission {
         } else if (knowAnotherDisk.add(from)) {
             node.explain(Explanation.NON_VOTING, "reason", whyMute());
             if (node.settings().keepsNothing() && greeting.knownIdentity() < 0) {
-                // the peer knows an earlier process of this node, which kept nothing: no disk was lost
+                // The peer knows an earlier process of this node that had no disk, so no operator is needed.
                 replace(false);
             }
         }
@@ -287,7 +293,7 @@ final class Admission {
     /** Starts to replace the earlier disk of this node, which is lost for good according to an operator. */
     void replace(boolean force) {
         if (!node.votes() && !admitted() && !node.started()) {
-            // the settings may be older than the vote of the lost disk
+            // The settings list this node as an observer, but the lost disk may have become a voter since.
             replacing = true;
             forced = force;
             return;
@@ -363,7 +369,7 @@ final class Admission {
      * other votes.
      */
     void handleRunningClone(NodeId toldBy) {
-        // the peer repeats this for as long as both run
+        // The peer repeats its report for as long as both processes run.
         if (node.started() && node.votes() && admitted() && !node.otherVoters().isEmpty()) {
             giveUpVote(toldBy, 0);
         }
@@ -374,7 +380,7 @@ final class Admission {
      * it did.
      */
     boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
-        // a peer of release 0.5.0 or earlier names no boot number
+        // A peer of release 0.5.0 or earlier sends no boot number.
         boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.votes() && admitted();
         if (refusal.toBoot() != node.boot() || (refusal.usedBoot() == 0 && !isReturned)) {
             return false;

@@ -105,7 +105,7 @@ final class Candidate {
         return waitingForBarrier;
     }
 
-    /** This node's own vote in the term is durable. Only now may other nodes learn of the term. */
+    /** Requests the other votes once this node's own vote is durable. No other node may learn of the term earlier. */
     void ownVoteDurable(long promised) {
         node.deadlines().voted(promised);
         if (term > 0 && term == promised && !votesRequested) {
@@ -166,7 +166,10 @@ final class Candidate {
         return grantedBy;
     }
 
-    /** R1: whether this node's own vote is durable. Votes that a retiring leader collected count only then. */
+    /**
+     * R1: whether this node's own vote is durable. Votes that a resigning leader has requested for this node count only
+     * then.
+     */
     boolean canCountVotes() {
         return term > 0 && votesRequested;
     }
@@ -199,7 +202,10 @@ final class Candidate {
         return !canStillWin();
     }
 
-    /** Whether this node and the voters that may still grant their vote are a majority. Those without a connection will hardly answer. */
+    /**
+     * Whether this node and the voters that may still grant their vote are a majority. Disconnected voters are not
+     * counted, because they are unlikely to answer.
+     */
     private boolean canStillWin() {
         int votes = 1;
         for (NodeId each : node.otherVoters()) {

@@ -440,8 +440,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Handles a time in which the clocks of this node stood still, as in a suspended machine. The lease has ended earlier than
-     * they show, and the send stamps of pending heartbeats are wrong. Barriers and quarantines only last longer, which is safe.
+     * Handles a period in which this node's clock was stopped, as in a suspended machine. The lease has ended earlier
+     * than the clock shows, and the send stamps of pending heartbeats are wrong. Barriers and quarantines only last
+     * longer, which is safe.
      */
     private void handleClockGap(long nanos) {
         node.explain("clock-gap", "millis", LocalNode.millis(nanos), "led", roles.leader.holdsToken());

@@ -8,9 +8,9 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The leader that this node follows, and whether it suspects that leader. */
+/** Tracks which leader this node follows, and whether it suspects that the leader has failed. */
 public final class Follower {
-    /** The timer that ends when no heartbeat has arrived for the timeout. */
+    /** The timer that fires when no heartbeat has arrived for the timeout. */
     public static final String LEADER_SILENT = "LEADER-SILENT";
     /** The timer that ends the wait for greetings after a start. */
     static final String START_GRACE = "START-GRACE";
@@ -19,7 +19,7 @@ public final class Follower {
 
     private NodeId leader;
     private long term;
-    /** Whether the leader is known only through other nodes. */
+    /** Whether this node knows the leader only from other nodes, and receives no heartbeats itself. */
     private boolean hearsay;
     /** Whether there is no leader, or it was silent, released its leadership or closed its connection, and was not heard since. */
     private boolean suspected = true;
@@ -111,7 +111,7 @@ public final class Follower {
         node.startTimer(LEADER_SILENT, node.settings().timeoutNanos());
     }
 
-    /** Follows a leader that other nodes follow, and that this node does not hear. */
+    /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */
     public void followByHearsay(NodeId otherLeader, long otherTerm) {
         if (otherTerm >= term && !otherLeader.equals(node.self())) {
             leader = otherLeader;

@@ -246,7 +246,7 @@ final class Leader {
             activate(until);
             return true;
         }
-        // the application may have seen that the lease ran out; the timer that ends the leadership is due
+        // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
         boolean isOver = isExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
         if (until - leadEndNanos > 0 && !isOver) {
             extend(until);
@@ -303,7 +303,7 @@ final class Leader {
         return !votersInHigherTerm.isEmpty();
     }
 
-    /** Whether a majority could still acknowledge this term: a vote is never taken back. */
+    /** Whether a majority could still acknowledge this term. A voter that has voted in a higher term never will. */
     boolean canReachQuorum() {
         return node.otherVoters().size() + 1 - votersInHigherTerm.size() >= node.quorum();
     }

@@ -59,7 +59,10 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Transfers the leadership to the best follower, unless there is none or the application is being asked already. */
+    /**
+     * Transfers the leadership to the best follower, unless there is none or another transfer is waiting for the
+     * application's consent.
+     */
     void offer() {
         NodeId target = bestFollower();
         if (target != null) {

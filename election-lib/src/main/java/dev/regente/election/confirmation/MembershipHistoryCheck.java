@@ -108,7 +108,10 @@ final class MembershipHistoryCheck {
 
     // ------------------------------------------------------------------ messages
 
-    /** Examines a message before any other part does, also while the node starts. Returns whether the others may handle it. */
+    /**
+     * Checks the sender's history, and returns whether the kernel may handle the message. Called first for every
+     * message, even during startup.
+     */
     boolean accepts(NodeId from, ElectionMessage message) {
         if (isStale()) {
             return false;
@@ -128,7 +131,8 @@ final class MembershipHistoryCheck {
             endLeadIfOvertaken(from, message, theirs);
             return true;
         }
-        // a single node with later members may be left over from before a restore; one with a leader has a majority
+        // A newer configuration alone is no proof, because its sender may be left over from before a restore. If the
+        // sender has a leader, a majority supports it.
         if (verdict == Verdict.PROVES_STALE || (verdict == Verdict.AHEAD && hasLeader(message.body()))) {
             stop(from);
             return false;
@@ -153,7 +157,7 @@ final class MembershipHistoryCheck {
                 knowAnotherDisk.remove(from);
             }
         } else if (restored && !isOfEarlierCluster(message)) {
-            // durable, because an observer accepts the new disk afterwards, and then says nothing of the old one
+            // Store this now: an observer will accept the new disk, and then no longer report the old one.
             voter.storeConflicts(voter.record().conflicts().withEarlierDisk(message.identity()));
         } else if (hasVote()) {
             knowAnotherDisk.add(from);
@@ -167,11 +171,14 @@ final class MembershipHistoryCheck {
         return body instanceof NewMembers news ? news.knownDisk() : 0;
     }
 
-    /** @param theirs the members of the sender, if the message contains more than their id */
+    /**
+     * Compares the sender's history with this node's. {@code theirs} is null if the message has only the id of the
+     * sender's configuration.
+     */
     private Verdict classify(
             NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
         if (isOfEarlierCluster(message)) {
-            // a node without a vote listens, and so notices that it was restored into a cluster that still runs
+            // A node that is not admitted yet accepts the message, so that it notices if the old cluster still runs.
             return hasVote() ? Verdict.EARLIER : Verdict.SAME;
         }
         Configuration mine = roles.members.current();

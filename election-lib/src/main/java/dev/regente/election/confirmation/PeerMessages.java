@@ -113,7 +113,7 @@ final class PeerMessages {
         // a message proves the connection, even if it arrives before the event LinkUp
         node.connectedPeers().add(from);
         if (body instanceof Greeting greeting) {
-            // only the first greeting of a boot: a later one may have been overtaken by a vote
+            // Check only the first greeting after a restart, because a later one may arrive after a newer vote.
             if (isNewBoot && greeting.promisedTerm() < roles.termPromisedBy(from)) {
                 disks.handleForgottenVote(from, message.boot(), roles.termPromisedBy(from));
             }
@@ -159,7 +159,7 @@ final class PeerMessages {
             return true;
         }
         if (body instanceof Resigned resigned && resigned.heir() != null) {
-            // the heir may have older members too
+            // Do not vote for the successor, whose configuration may be outdated too.
             transfers.handleResigned(from, new Resigned(resigned.term(), null));
             return true;
         }
@@ -288,8 +288,8 @@ final class PeerMessages {
         if (nack.barredNanos() > 0) {
             leader.scheduleHeartbeats(nack.barredNanos());
         } else if (nack.promisedTerm() >= leader.leadTerm()) {
-            // if equal, the voter voted in this term for another node; after a restart that counts as an
-            // acknowledgement
+            // If the terms are equal, the voter has voted for another node in this term. After a restart, it treats
+            // that vote as an acknowledgement of the other node.
             roles.handleVoterInHigherTerm(from);
         }
     }

@@ -67,7 +67,7 @@ final class PeerProcesses {
         }
     }
 
-    /** Whether the host names the sessions of this peer. */
+    /** Whether the host has reported a session for this peer. */
     boolean hasSession(NodeId peer) {
         return sessions.containsKey(peer);
     }
@@ -130,7 +130,7 @@ final class PeerProcesses {
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
     }
 
-    /** Saved only if the host names sessions, so that recorded runs keep their fingerprints. */
+    /** Saves the state only if the host reports sessions, so that recorded runs keep their fingerprints. */
     void fields(StateFields state) {
         if (state.optional("sessions", !sessions.isEmpty())) {
             state.byNode("sessions", "of", "number", sessions);

@@ -28,7 +28,7 @@ final class Reconfiguration {
     private final Leader leader;
     private final Consumer<NodeId> greet;
 
-    /** The write that makes the present configuration durable; 0 if it is. */
+    /** The ticket of the pending write of the current configuration; 0 once it is durable. */
     private long ticket;
     /** The voters that have acknowledged this leader, in its present term, with the present configuration. */
     private final TreeSet<NodeId> storedBy = new TreeSet<>();
@@ -189,7 +189,7 @@ final class Reconfiguration {
     Set<NodeId> awaited() {
         TreeSet<NodeId> missing = new TreeSet<>();
         int stored = 0;
-        // a leader that has voted in a higher term (R12) is no longer in its own
+        // The leader counts itself only if it has not voted in a higher term since (R12).
         if (ticket == 0 && voter.promisedTerm() == leader.leadTerm()) {
             stored++;
         } else {
@@ -263,7 +263,7 @@ final class Reconfiguration {
         if (isNewVoter) {
             return member.identity() == 0 ? known : Long.valueOf(member.identity());
         }
-        // the disk with which it was added may have been replaced, which a node that joins later must know
+        // Name the member's current disk, because nodes that join later must learn if it was replaced.
         return member.identity() == 0 || known == null ? Long.valueOf(member.identity()) : known;
     }
 

@@ -45,7 +45,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** The highest term that the application has stored. This node must lead in a higher one. */
     private long termFloor;
-    /** The number of failed campaigns since a leadership has lasted. */
+    /** The number of failed campaigns since the last stable leadership. */
     private int failures;
 
     RoleChanges(
@@ -165,7 +165,8 @@ final class RoleChanges implements Nominator.Confirmation {
             if (sender.equals(release.leader())) {
                 suspectLeader("released");
             } else {
-                // the sender is a candidate already: only suspect it if it does not become active
+                // The sender is already a candidate, so start an election only if it does not become the leader in
+                // time.
                 follower.suspectLeader("released");
                 follower.startLeaderTimeout();
             }
@@ -332,7 +333,7 @@ final class RoleChanges implements Nominator.Confirmation {
             nominator.campaignFailed();
             backOff(reason);
         } else if (won) {
-            // the new term was won in vain; the old token is valid until its lease runs out
+            // The new term did not become active. The old token stays valid until its lease expires.
             node.explain("renewal-failed", "token", leader.token());
         } else if (voter.promisedTerm() > leader.leadTerm()) {
             // this node has voted for itself in the term that failed
@@ -478,7 +479,7 @@ final class RoleChanges implements Nominator.Confirmation {
         boolean led = leader.holdsToken();
         candidate.end();
         leader.end(reason);
-        // the barrier of this node itself protected only this lead
+        // This node's own barrier protected only the leadership that has just ended.
         voter.applyRelease(new Release(node.self(), leader.leadTerm()));
         node.stopTimer(STABLE);
         if (led) {

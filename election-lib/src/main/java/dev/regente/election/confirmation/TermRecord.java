@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A voter's durable votes, written as one record before any message that depends on them is sent.
  *
- * @param promisedTerm the highest term of a vote or an acknowledgement, and so a vote to support no lower one; 0 if none
+ * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
+ *     term
  * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
  * @param ackedTerm the highest term in which a leader was acknowledged, or may be without a further write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
@@ -82,7 +83,7 @@ public record TermRecord(
             return new Disk(self, identity, nextBoot, peers, false, voted || replacing, newCopy, voted);
         }
 
-        /** Continues in a boot above its own and above one that another process has used. */
+        /** Returns a copy whose boot number exceeds both its own and the one that another process has used. */
         Disk withBootAbove(int usedBoot) {
             return new Disk(self, identity, Math.max(boot, usedBoot) + 1, peers, admitted, replacing, copy, returned);
         }
@@ -150,7 +151,7 @@ public record TermRecord(
 
     /** Admits a new disk in the place of a lost one. It votes in no term up to the highest that the others have promised. */
     TermRecord replacingLostDisk(long term, long barrierNanos) {
-        // a disk that has replaced a lost one belongs to the cluster that has accepted it
+        // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.
         Conflicts kept = disk.returned ? conflicts : Conflicts.NONE;
         return new TermRecord(term, null, 0, null, barrierNanos, disk.admit(), configuration, kept);
     }

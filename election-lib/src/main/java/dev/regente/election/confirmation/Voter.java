@@ -190,7 +190,10 @@ final class Voter {
         }
     }
 
-    /** R1: votes in the term of this node's own campaign. Its VOTEs wait for that. */
+    /**
+     * R1: votes in the term of this node's own campaign. The requests for other votes are sent once this vote is
+     * durable.
+     */
     void voteForSelf(long term) {
         promise(term, node.self(), Next.step(Kind.VOTES, term, 0));
     }
@@ -304,21 +307,24 @@ final class Voter {
 
     /** Records that another process has used a copy of this disk, and continues in a boot above {@code usedBoot}. */
     void markSuperseded(int usedBoot) {
-        // a vote that waits for its write would leave with the new boot number, and count
+        // Drop queued votes, because they would be sent with the new boot number and be counted.
         outbox.clear();
         TermRecord.Disk disk = record.disk();
-        // a disk that was never admitted may not be this node's at all: the clone counts only at its admission
+        // A disk that was never admitted may not belong to this node, so the clone matters only once it is admitted.
         hasClone |= !disk.admitted() && !disk.returned();
         write((disk.admitted() ? disk.returned(disk.copy()) : disk).withBootAbove(usedBoot));
         node.setBoot(node.identity(), record.boot());
     }
 
-    /** Whether this disk is known to be a copy, or to have one that was used. */
+    /** Whether this disk is a restored copy, or another process has used a copy of it. */
     boolean isCopy() {
         return (record.disk().copy() != 0 || hasClone) && node.enforces(Rule.MUTE_WHEN_RETURNED);
     }
 
-    /** Admits this disk in the place of a lost one, whose barriers it cannot know: it waits as after a restart. */
+    /**
+     * Admits this disk as the replacement of a lost one. It starts a quarantine, because it cannot know the barriers of
+     * the lost disk.
+     */
     void admitAbove(long term, long leaseNanos) {
         Kind kind = record.disk().returned() ? Kind.UP_TO_DATE : Kind.REPLACED;
         record = record.replacingLostDisk(Math.max(term, promisedTerm()), leaseNanos);

@@ -126,7 +126,7 @@ public final class Sql {
         try {
             statement.setQueryTimeout(seconds);
         } catch (SQLFeatureNotSupportedException e) {
-            // the limit of the socket remains
+            // The driver has no statement timeout, so only the socket timeout applies.
         }
     }
 

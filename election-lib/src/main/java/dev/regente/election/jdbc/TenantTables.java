@@ -27,7 +27,10 @@ public final class TenantTables {
 
     TenantTables() {}
 
-    /** Returns the table of a guard, or null if it has not been looked up. Warns once if the connection has another schema than the first. */
+    /**
+     * Returns a cached table, or null if it has not been looked up. Warns once if this connection's schema differs from
+     * that of the first connection.
+     */
     public @Nullable Table known(Connection connection, String name) throws SQLException {
         Table known = found.get(name);
         if (known != null && !hasWarned && !name.contains(".")) {

@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 public final class Transaction {
     private static final String SAVEPOINT = "SAVEPOINT regente_transaction";
     private static final String SETTING = "regente.slot_transaction";
-    /** The SQL state "invalid transaction state". Not one that asks for a retry, since a part may be committed. */
+    /**
+     * The SQL state "invalid transaction state". It does not invite a retry, because part of the work may be committed.
+     */
     private static final String ENDED = "25000";
 
     private Transaction() {}
@@ -56,7 +58,7 @@ public final class Transaction {
                 claim.make(connection);
                 BorrowedConnection.Work<Boolean> isSame = mark(connection, claim);
                 T result = work.run(connection);
-                check(connection, isSame);
+                requireSameTransaction(connection, isSame);
                 borrowed.commit();
                 return result;
             } catch (Exception e) {
@@ -67,8 +69,8 @@ public final class Transaction {
     }
 
     /**
-     * Watches a transaction that somebody else has begun, and that may have written nothing yet. Returns a step that throws if it has
-     * ended. The claim is made only where {@link #needsClaim} says so.
+     * Marks a transaction that the application has begun, even if it has written nothing yet. Returns a check that
+     * throws if that transaction has ended. The claim is made only where {@link #needsClaim} says so.
      */
     public static BorrowedConnection.Work<Boolean> watch(Connection connection, Claim claim) throws SQLException {
         if (connection.getAutoCommit()) {
@@ -80,7 +82,7 @@ public final class Transaction {
         BorrowedConnection.Work<Boolean> isSame =
                 Dialect.of(connection) == Dialect.POSTGRESQL ? markWithSetting(connection) : mark(connection, claim);
         return later -> {
-            check(later, isSame);
+            requireSameTransaction(later, isSame);
             return true;
         };
     }
@@ -127,7 +129,8 @@ public final class Transaction {
         }
     }
 
-    private static void check(Connection connection, BorrowedConnection.Work<Boolean> isSame) throws SQLException {
+    private static void requireSameTransaction(Connection connection, BorrowedConnection.Work<Boolean> isSame)
+            throws SQLException {
         SQLException cause = null;
         try {
             if (!connection.getAutoCommit() && isSame.run(connection)) {
@@ -135,7 +138,7 @@ public final class Transaction {
             }
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).matches("(08|40).*")) {
-                throw e; // the connection broke just now, or the database has rolled back just now
+                throw e; // This check itself met a broken connection or a rollback, so the error is the real cause.
             }
             cause = e;
         }

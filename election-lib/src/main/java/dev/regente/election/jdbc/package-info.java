@@ -1,3 +1,6 @@
-/** Tables of this library in a database of the application. */
+/**
+ * JDBC support for lease stores, guards and jobs: finds or creates Regente's tables in the application's database, and
+ * runs statements with time limits.
+ */
 @org.jspecify.annotations.NullMarked
 package dev.regente.election.jdbc;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param details names and values, in the order of printing
  */
 public record Explanation(String key, List<Detail> details) {
-    /** The key of an election that was not started yet. This and the following keys are those on which programs act. */
+    /** The key of an election that was not started yet. Programs can rely on this key and the following ones. */
     public static final String NOT_STARTED = "not-started";
     /** The key of an election that was stopped or closed, or whose node has failed. */
     public static final String STOPPED = "stopped";
@@ -25,7 +25,10 @@ public record Explanation(String key, List<Detail> details) {
     public static final String CALLBACK_STUCK = "callback-stuck";
     /** The key of an election that runs, and knows no leader. */
     public static final String NO_LEADER = "no-leader";
-    /** The key of the event that a voter is non-voting, and the name of the detail of a state that gives the reason. */
+    /**
+     * The key of the event that a voter may not vote. In the state of an election, the detail of this name gives the
+     * reason.
+     */
     public static final String NON_VOTING = "mute";
     /** The key of the event that this node has stopped for good, because its disk is older than the members of the cluster. */
     public static final String STALE_DISK = "stale-disk";

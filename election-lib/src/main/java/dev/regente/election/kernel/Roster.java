@@ -102,8 +102,8 @@ public record Roster(List<Member> members) {
     }
 
     /**
-     * Finds a member, or returns null. Called for each voter at each message, so it first looks where node {@code id}
-     * is in a cluster of nodes 1 to n.
+     * Finds a member, or returns null. This runs for every message, so it first tries the index that the node has if
+     * the members are numbered 1 to n.
      */
     private @Nullable Member find(NodeId id) {
         long usual = id.number() - 1L;

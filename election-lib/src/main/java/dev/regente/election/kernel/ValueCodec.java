@@ -21,7 +21,7 @@ public final class ValueCodec {
     private ValueCodec() {}
 
     /** An array of bytes that grows. Unlike the JDK's stream, it takes no lock for each byte. */
-    private static final class Out {
+    private static final class GrowingBuffer {
         private byte[] bytes = new byte[512];
         private int size;
 
@@ -43,7 +43,7 @@ public final class ValueCodec {
 
     /** The bytes of a value. */
     public static byte[] encode(Value value) {
-        Out out = new Out();
+        GrowingBuffer out = new GrowingBuffer();
         write(value, out);
         return Arrays.copyOf(out.bytes, out.size);
     }
@@ -74,7 +74,7 @@ public final class ValueCodec {
         }
     }
 
-    private static void write(Value value, Out out) {
+    private static void write(Value value, GrowingBuffer out) {
         if (value instanceof Value.Num num) {
             out.write(NUM);
             writeLong((num.value() << 1) ^ (num.value() >> 63), out);
@@ -134,7 +134,7 @@ public final class ValueCodec {
         };
     }
 
-    private static void writeBytes(byte[] bytes, Out out) {
+    private static void writeBytes(byte[] bytes, GrowingBuffer out) {
         writeLong(bytes.length, out);
         out.write(bytes);
     }
@@ -145,7 +145,7 @@ public final class ValueCodec {
         return bytes;
     }
 
-    private static void writeLong(long value, Out out) {
+    private static void writeLong(long value, GrowingBuffer out) {
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
             out.write((int) (rest & 0x7F) | 0x80);

@@ -55,16 +55,16 @@ public sealed interface ElectionAsk extends Ask {
      * Replaces the earlier disk of this node, which is lost for good, by this new one (rule R13). Answered by {@link
      * ElectionNotice.ReplaceEnded} once every other voter has sent its record.
      *
-     * @param force whether the records of a majority are enough; then a vote of the old disk that only the missing nodes
-     *     know of may be broken
+     * @param force whether the records of a majority are enough; this node may then contradict a vote of the old disk
+     *     that only the missing nodes know of
      */
     record Replace(boolean force) implements ElectionAsk {}
 
     /**
      * Changes the members, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
      *
-     * @param members all members after the change; before the first change, first the present ones with their addresses. A new
-     *     voter without an identity gets that of the disk that the leader knows
+     * @param members all members after the change. The first change must list the current voters, with their addresses.
+     *     A new voter without a disk identity gets the one that the leader knows for it
      */
     record ChangeMembers(List<Configuration.Member> members) implements ElectionAsk {}
 

@@ -97,7 +97,10 @@ public record ElectionMessage(long identity, int boot, Body content) {
         TYPES.put(NewMembers.class, "MEMBERS");
     }
 
-    /** Any content, with the configuration that the sender has stored. A sender that knows only the first one sends no mark. */
+    /**
+     * Wraps a message with the id of the sender's stored configuration. It is not used before the first membership
+     * change.
+     */
     public record Marked(Configuration.Id configuration, Body body) implements Body {
         @Override
         public String type() {
@@ -177,7 +180,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
             int toBoot, long round, boolean yes, NodeId leader, long term, long barredNanos, long promisedTerm)
             implements Body {}
 
-    /** Asks for a vote, which is a durable vote in this term. Raft calls it RequestVote. */
+    /** Asks for a vote in this term. Raft calls it RequestVote. */
     public record Vote(long term, Release release) implements Body {}
 
     /** Grants a vote, which is durable by then. */
@@ -201,7 +204,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** From the lease store: the row after a request; null if it could not answer. */
     public record RowAnswer(long request, RegisterRow row) implements Body {}
 
-    /** From the holder of the lease store's row to the other candidates, again and again. The answer repeats the stamp. */
+    /** The heartbeat from the holder of the lease store's row to the other candidates. The answer repeats the stamp. */
     public record HoldsRow(RegisterRow row, long stampNanos) implements Body {}
 
     /**

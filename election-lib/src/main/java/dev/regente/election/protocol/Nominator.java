@@ -24,10 +24,10 @@ public interface Nominator {
      */
     boolean received(NodeId from, int boot, ElectionMessage.Body body);
 
-    /** Another node has sent a pre-vote, which the kernel answers. So that node wants to be a candidate. */
+    /** Called when another node sends a pre-vote, and so wants to be a candidate. The kernel answers it. */
     default void preVoteReceived(NodeId from) {}
 
-    /** Another node has asked for the vote of this one, which the kernel gives or refuses. */
+    /** Called when another node requests this node's vote. The kernel grants or refuses it. */
     default void voteRequested(NodeId from) {}
 
     /** Handles a timer; returns false if it is not the nominator's. */
@@ -36,10 +36,12 @@ public interface Nominator {
     /** Handles the end of the connection with this peer. */
     default void linkDown(NodeId peer) {}
 
-    /** Another disk has replaced that of this peer, and counts its boots from 1 again (rule R13). */
+    /** Called when a peer's disk was replaced, so that its boot numbers restart at 1 (rule R13). */
     default void diskReplaced(NodeId peer) {}
 
-    /** A campaign that the nominator had started has failed. The kernel backs off, then calls {@link #begin}. */
+    /**
+     * Called when a campaign that the nominator started has failed. The kernel backs off, then calls {@link #begin}.
+     */
     void campaignFailed();
 
     /** Explains what the nominator is doing. */
@@ -101,7 +103,7 @@ public interface Nominator {
         /** Ends a campaign in favour of another nominee; no effect once it is won. */
         void withdraw();
 
-        /** Follows a leader that other nodes follow, and that this node does not hear. */
+        /** Follows a leader that other nodes report, although its heartbeats do not reach this node. */
         void followByHearsay(NodeId leader, long term);
 
         /** Gives up for now; the kernel calls {@link Nominator#begin} again later. */

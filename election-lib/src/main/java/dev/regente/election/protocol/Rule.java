@@ -8,8 +8,8 @@ public enum Rule {
     /** R1: a candidate's own vote is durable before its first VOTE leaves, and before any vote counts. */
     OWN_PROMISE_FIRST(1),
     /**
-     * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own vote. The answers to
-     * a pre-vote contain votes, so this also hides the loss of the candidate's own one.
+     * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own vote. Pre-vote
+     * answers report the voters' terms, so this also covers for a candidate that has lost its own vote.
      */
     ABOVE_ALL_SEEN(1),
     /** R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term. */

@@ -17,9 +17,9 @@ public final class Stagger {
     public static final String TURN = "TURN";
 
     private static final String FIELD = "stagger";
-    /** Up to this many voters, at most two nodes are left to begin, and waiting would save next to nothing. */
+    /** Clusters up to this size do not stagger: at most two nodes remain, so waiting would save few messages. */
     private static final int SMALL_CLUSTER = 3;
-    /** The best four nodes have one turn each, and all others share the next. */
+    /** The four highest-ranked nodes have one turn each, and all others share the next. */
     private static final int LAST_PLACE = 4;
 
     private static final int TURNS_PER_TIMEOUT = 32;
@@ -27,11 +27,14 @@ public final class Stagger {
     private enum Phase {
         /** Nothing delays a nomination. */
         IDLE,
-        /** A better node has sent its pre-vote while this one still follows the leader: it may have noticed the loss first. */
+        /**
+         * A higher-ranked node has sent a pre-vote while this node still follows the leader, and may have noticed a
+         * failure first.
+         */
         FOREWARNED,
         /** Waiting for the turn of this node. */
         QUEUED,
-        /** Waiting for a better node that has sent its pre-vote. */
+        /** Waiting for a higher-ranked node that has sent its pre-vote. */
         DEFERRING
     }
 
@@ -50,19 +53,20 @@ public final class Stagger {
         this.node = confirmation.node();
     }
 
-    /** Starts to wait for the turn of this node, unless it is the best one that is left. */
+    /** Starts to wait for the turn of this node, unless it has the highest rank of the remaining nodes. */
     public void leaderLost(NodeId leader) {
         if (!applies() || confirmation.whyIneligible() != null) {
             return;
         }
         place = (int) node.connectedPeers().stream()
-                .filter(peer -> !peer.equals(leader) && isBetter(peer))
+                .filter(peer -> !peer.equals(leader) && outranksThisNode(peer))
                 .limit(LAST_PLACE)
                 .count();
         if (phase == Phase.FOREWARNED && node.now() - forewarnedNanos < turnsNanos(LAST_PLACE)) {
             defer();
         } else if (place == LAST_PLACE) {
-            // with a lease store no pre-vote shows that a better node only waits for the end of the lease
+            // Also wait for the lease to expire. With a lease store there are no pre-votes, so this node cannot see
+            // that a higher-ranked one is waiting for that.
             waitFor(Phase.QUEUED, barredNanos() + turnsNanos(place));
         } else if (place > 0) {
             waitFor(Phase.QUEUED, turnsNanos(place));
@@ -78,7 +82,7 @@ public final class Stagger {
      */
     public void preVoteReceived(NodeId from, ElectionMessage.PreCheck preVote) {
         boolean isProbe = preVote.round() < 0;
-        if (!applies() || isProbe || !isBetter(from)) {
+        if (!applies() || isProbe || !outranksThisNode(from)) {
             return;
         }
         if (phase == Phase.QUEUED) {
@@ -97,7 +101,7 @@ public final class Stagger {
         waitFor(Phase.DEFERRING, barredNanos() + node.deadlines().answerNanos() + turnsNanos(place));
     }
 
-    private boolean isBetter(NodeId peer) {
+    private boolean outranksThisNode(NodeId peer) {
         Roster roster = node.roster();
         return roster.contains(peer)
                 && roster.member(peer).role() == Roster.Role.VOTER

@@ -10,7 +10,8 @@ import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
 
 /**
- * The baseline for comparisons: each node waits for a random number of slots, which the host draws, asks a majority whether it
+ * A nominator with random timeouts, as in Raft, used as a baseline for Bully and Ring. Each node waits for a random
+ * number of slots, which the host draws, asks a majority whether it
  * would vote for it, and campaigns. Two nodes that draw the same slot may split the votes; both then back off.
  */
 public final class RandomNominator implements Nominator {

@@ -1,2 +1,5 @@
-/** Elections without an algorithm, for comparison: the first candidate is random. No clocks, threads or I/O. */
+/**
+ * Elections in which a random timeout picks the candidate, for comparison with Bully and Ring. No clocks, threads or
+ * I/O.
+ */
 package dev.regente.election.random;

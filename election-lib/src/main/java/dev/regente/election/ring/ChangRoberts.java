@@ -67,7 +67,7 @@ public final class ChangRoberts extends ClassicRing {
             acceptLeader(self);
             sendToSuccessor(createMessage(Kind.ELECTED, self, List.of()));
         } else if (id.compareTo(self) > 0 || !mayLead()) {
-            // a node that only forwards in the second variant does not compete later either: it is no starter
+            // In STARTERS_COMPETE only a node that starts an election is a participant; forwarding is not enough.
             participant |= variant == Variant.ALL_COMPETE;
             forward(message, List.of());
         } else if (variant == Variant.STARTERS_COMPETE && !participant) {

@@ -22,8 +22,8 @@ import java.util.TreeSet;
 public abstract class ClassicRing extends ClassicKernel {
     private static final String HOP = "HOP-";
 
-    /** The most hops that a node without peers lets a message make to itself; each is a nested call. */
-    private static final int MOST_LAPS_ALONE = 64;
+    /** The maximum hops of a message that a node without peers forwards to itself. Each hop is a nested call. */
+    private static final int MAX_LAPS_ALONE = 64;
 
     /** Asks a node to hold an election now. */
     public record Start() implements Ask {}
@@ -101,7 +101,7 @@ public abstract class ClassicRing extends ClassicKernel {
                     message.ids().size());
             return;
         }
-        if ((message.hopsLeft() == 0 || message.hopsLeft() > MOST_LAPS_ALONE) && isAlone()) {
+        if ((message.hopsLeft() == 0 || message.hopsLeft() > MAX_LAPS_ALONE) && isAlone()) {
             // the message would return again and again, because the node that ends its lap is gone
             explain("ring-broken", "type", message.type(), "tried", successors);
             if (mayLead()) {
@@ -138,7 +138,7 @@ public abstract class ClassicRing extends ClassicKernel {
 
     private void tryNext(long hop, Pending sent) {
         int tried = sent.tried();
-        // send to each of them, so that the number of messages does not depend on what this node knows
+        // Send also to disconnected successors, so that the message count does not depend on what this node knows.
         while (tried < successors.size()) {
             NodeId next = successors.get(tried);
             tried++;

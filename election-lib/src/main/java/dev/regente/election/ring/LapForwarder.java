@@ -12,7 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Forwards laps to the next node of the ring that acknowledges them. Skips nodes without a connection, nodes that are silent
+ * Forwards laps (messages that travel round the ring) to the next node of the ring that acknowledges them. Skips nodes
+ * without a connection, nodes that are silent
  * until the deadline of an answer, and nodes that the lap has passed already.
  */
 final class LapForwarder {

@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** The result of this node's own lap: the state of each node that it has visited, and the best of them that can win. */
+/**
+ * Collects the state of each node that this node's lap (its message round the ring) has visited, and picks the
+ * highest-ranked one that can win.
+ */
 final class LapResult {
     private static final Comparator<LapEntry> RANK =
             Comparator.comparingInt(LapEntry::priority).thenComparing(LapEntry::node);
@@ -65,8 +68,8 @@ final class LapResult {
     }
 
     /**
-     * Whether a better node may campaign by itself: it said no to the lap, or was too slow for it, and has said yes to a pre-vote
-     * since. Two campaigns at a time can take the votes from each other.
+     * Whether a node that outranks {@code best} may start its own campaign: it refused or missed the lap, but has
+     * agreed to a pre-vote since. Two simultaneous campaigns could split the votes.
      */
     boolean hasBetterCandidate(LapEntry best, Predicate<NodeId> agreesNow) {
         return node.roster().voters().stream()
@@ -78,7 +81,7 @@ final class LapResult {
                         && !failedNominees.contains(each));
     }
 
-    /** Whether a node may be a candidate now. Unknown if the lap has not visited it. */
+    /** Whether a node may campaign without a nomination: it is eligible but refused the lap, or was not visited. */
     private static boolean mayCampaign(LapEntry entry) {
         return entry == null || (!entry.yes() && entry.eligible());
     }

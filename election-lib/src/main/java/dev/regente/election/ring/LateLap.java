@@ -23,7 +23,7 @@ final class LateLap {
     private static final String FIELD = "lateLap";
     /** Up to this many voters, the lap's own deadline is short enough. */
     private static final int SMALL_RING = 3;
-    /** The best two nodes have one turn each, and all others share the next. */
+    /** The two highest-ranked nodes have one turn each, and all others share the next. */
     private static final int LAST_TURN = 3;
 
     private final Confirmation confirmation;
@@ -36,7 +36,7 @@ final class LateLap {
      * which ineligible nodes do not. After its turn, they are those that have requested votes since.
      */
     private final TreeSet<NodeId> rivals = new TreeSet<>();
-    /** The turn that the timer begins, from 1; 0 while no lap is awaited. */
+    /** The number of the turn that starts when the timer fires, from 1; 0 while no lap is awaited. */
     private int turn;
     /** The term that this node had promised when it sent its lap. */
     private long promisedTerm;

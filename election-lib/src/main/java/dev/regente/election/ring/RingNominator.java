@@ -20,8 +20,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * A ring as a nominator: a lap collects the state of each node, and the best one that can win is nominated. After the ring
- * algorithms of G. Le Lann (1977), E. Chang and R. Roberts (1979) and the textbooks.
+ * The Ring algorithm as a nominator. A message travels round the ring (a <i>lap</i>) and collects the state of each
+ * node; the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang
+ * and R. Roberts (1979) and the textbooks.
  *
  * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code docs/internals/protocol/ring.md}: hops are
  * acknowledged and dead successors skipped; a lap has a number, a hop limit and a deadline, after which its initiator starts
@@ -53,9 +54,9 @@ public final class RingNominator implements Nominator {
     private final SeenLaps seenLaps = new SeenLaps();
 
     private Phase phase = Phase.IDLE;
-    /** Each lap has a round of direct questions to all voters, with the same number. */
+    /** Each lap is accompanied by a pre-vote that goes directly to all voters, and has the same number. */
     private final PreVoteRound preVote;
-    /** The voters that have answered a direct question: their links work in both directions. */
+    /** The voters that have answered the pre-vote, which proves that their links work in both directions. */
     private final TreeSet<NodeId> answeredBy = new TreeSet<>();
     /** Whether the lap of this node has returned. */
     private boolean lapReturned;
@@ -145,8 +146,8 @@ public final class RingNominator implements Nominator {
         lapResult.add(ownEntry());
         LapEntry best = preVote.hasMajority() ? lapResult.best() : null;
         if (best != null && !last && lapResult.hasBetterCandidate(best, preVote::hasYesFrom)) {
-            // a better node still followed the leader when the lap passed, or was silent for a moment. It has answered
-            // since, and campaigns by itself
+            // A higher-ranked node still followed the leader when the lap passed, or was briefly silent. It has
+            // answered since, and will start its own campaign.
             return;
         }
         if (best != null) {
@@ -322,7 +323,7 @@ public final class RingNominator implements Nominator {
         if (phase == Phase.LAP
                 && !lapReturned
                 && node.roster().outranks(node.self(), lap.id().initiator())) {
-            // as in Chang and Roberts: the lap of this higher node is enough, until it returns or fails
+            // As in Chang and Roberts, drop the lap of a lower node while this node's own lap is under way.
             explainIgnored(lap, "own-lap-is-out");
             return;
         }
@@ -372,7 +373,7 @@ public final class RingNominator implements Nominator {
         confirmation.observeTerm(lap.aboveTerm());
         forwarder.forward(lap);
         if (!isCampaigning && answeredBy.size() + 1 < node.quorum()) {
-            // it cannot win before it has proven links to a majority: its own lap, or direct answers, show them
+            // This node must first prove that it can reach a majority, by its own lap or by pre-vote answers.
             if (phase != Phase.LAP) {
                 enterPhase(Phase.IDLE);
                 begin();

@@ -53,7 +53,7 @@ record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens toke
         }
     }
 
-    /** Reads a small file. The message of a failure names it. */
+    /** Reads a small file. If that fails, the exception names the file. */
     static byte[] read(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {

@@ -46,7 +46,7 @@ final class ApiServer {
         // Never pause for longer than the request timeout, which the caller has derived from its lease.
         long now = System.nanoTime();
         if (resumeNanos - now > 0 && now - throttledNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
-            throw throttled();
+            throw throttledException();
         }
         String token = access.tokens().get(false);
         Answer answer = exchange(method, path, body, token, timeoutMillis);
@@ -59,12 +59,12 @@ final class ApiServer {
                     + " which may have expired; the token is read again for each request");
         }
         if (answer.status() == TOO_MANY_REQUESTS) {
-            throw throttled();
+            throw throttledException();
         }
         return answer;
     }
 
-    private static IOException throttled() {
+    private static IOException throttledException() {
         return new OutageException(
                 "429 Too Many Requests: it is overloaded or throttles this client, which pauses as"
                         + " Retry-After says; a FlowSchema can give Leases priority",

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
-/** Blocking work on a daemon thread of its own, so that its caller can stop waiting, and no thread pool can delay it. */
+/** Runs a blocking task on its own daemon thread, so that the caller can time out and no thread pool can delay it. */
 final class Background<T> extends FutureTask<T> {
     private Background(Callable<T> work) {
         super(work);

@@ -92,7 +92,7 @@ final class ClusterState {
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
             renewals.run();
             Lease lease = leases.get(name);
-            renewals.run(); // not later: it may raise the highest token, which the write must have
+            renewals.run(); // Run before the write is built, because a renewal may raise the highest token.
             JsonNode before = lease.annotation(STATE);
             observe(
                     before.path("highestToken").asLong(),

@@ -74,7 +74,7 @@ final class ExecPlugin implements Access.Tokens {
             }
             awaited = running;
         }
-        return awaited.await(LIMIT_MILLIS, this::tooSlow);
+        return awaited.await(LIMIT_MILLIS, this::timeoutException);
     }
 
     private String renew() throws Exception {
@@ -125,14 +125,14 @@ final class ExecPlugin implements Access.Tokens {
         Process process = program.start();
         try {
             process.getOutputStream().close();
-            return Background.start("plugin", () -> outputOf(process)).await(LIMIT_MILLIS, this::tooSlow);
+            return Background.start("plugin", () -> outputOf(process)).await(LIMIT_MILLIS, this::timeoutException);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();
         }
     }
 
-    private IOException tooSlow() {
+    private IOException timeoutException() {
         return new IOException("the exec plugin " + name + " has not exited within " + LIMIT_MILLIS / 1000 + " s");
     }
 

@@ -109,7 +109,7 @@ public final class KubernetesLeases implements LeaseStore {
     public KubernetesLeases reachableAt(String hostAndPort) {
         KubernetesLeases store =
                 new KubernetesLeases(server, namespace, Objects.requireNonNull(hostAndPort), startsInOutage);
-        store.settings(); // refuses a wrong address
+        store.settings(); // throws if the address is malformed
         return store;
     }
 

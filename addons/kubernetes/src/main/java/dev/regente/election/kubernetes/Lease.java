@@ -27,7 +27,7 @@ record Lease(ObjectNode json) {
         if (!(answer instanceof ObjectNode object) || !(object.path("metadata") instanceof ObjectNode metadata)) {
             return null;
         }
-        metadata.remove("managedFields"); // a write without them keeps them
+        metadata.remove("managedFields"); // The server keeps them if a write omits them.
         return metadata.hasNonNull("uid") && metadata.hasNonNull("resourceVersion") ? new Lease(object) : null;
     }
 

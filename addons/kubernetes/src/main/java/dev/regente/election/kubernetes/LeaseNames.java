@@ -12,7 +12,7 @@ import java.util.Locale;
  * Different inputs never get the same name.
  */
 record LeaseNames(String cluster) {
-    /** What the library calls the only election of a node. */
+    /** The name that the library uses if a node has only one election. */
     static final String SINGLE_ELECTION = "election";
 
     private static final int MAX_PART = 63;
@@ -26,7 +26,7 @@ record LeaseNames(String cluster) {
         return part(cluster) + ".regente.state";
     }
 
-    /** @param copy 1 or 2 */
+    /** Returns the name of a Lease that stores a job's scheduled runs; {@code copy} is 1 or 2. */
     String slots(String job, int copy) {
         return part(cluster) + ".slots" + copy + "." + part(job);
     }

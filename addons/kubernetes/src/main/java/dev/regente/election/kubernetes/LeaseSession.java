@@ -29,7 +29,7 @@ final class LeaseSession implements LeaseStore.Session {
     private final Map<String, Version> last = new HashMap<>();
 
     private boolean isInBatch;
-    /** Whether this batch has just renewed a candidate, and so knows the others. */
+    /** Whether this batch has just renewed a candidate, so that the list of candidates need not be read again. */
     private boolean hasFreshList;
 
     private record Version(Lease lease, LeaseRecord record) {}
@@ -78,7 +78,7 @@ final class LeaseSession implements LeaseStore.Session {
             // Create the Lease empty. The cluster state must be read after the new uid was seen, because only then does
             // it include all writes to the deleted Lease.
             lease = lease.exists() ? lease : leases.write(lease);
-            Version version = lease == null ? null : interpret(election, lease);
+            Version version = lease == null ? null : readOrResetRecord(election, lease);
             if (version != null) {
                 return version;
             }
@@ -86,8 +86,8 @@ final class LeaseSession implements LeaseStore.Session {
         throw leases.conflicts(name);
     }
 
-    /** Returns null after a conflict. */
-    private @Nullable Version interpret(String election, Lease lease) throws IOException {
+    /** Returns the record in a Lease, after replacing one that is not valid there; null if that write conflicts. */
+    private @Nullable Version readOrResetRecord(String election, Lease lease) throws IOException {
         JsonNode stored = lease.annotation(RECORD);
         LeaseRecord record = new LeaseRecord(
                 stored.path("token").asLong(),
@@ -109,7 +109,7 @@ final class LeaseSession implements LeaseStore.Session {
         return write(election, lease, state.unknownRecord(), false);
     }
 
-    /** Returns null after a conflict. */
+    /** Writes a record into a Lease, and returns the new version; null if the Lease has changed since it was read. */
     private @Nullable Version write(String election, Lease lease, LeaseRecord record, boolean isAcquired)
             throws IOException {
         String holder = record.holder() == 0 ? "" : host + "_n" + record.holder();

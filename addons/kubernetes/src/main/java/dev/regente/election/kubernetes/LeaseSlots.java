@@ -83,7 +83,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         throw leases.conflicts(names.slots(job, 1));
     }
 
-    /** The rows of a job, such as {@code report/running}, share its Leases. */
+    /** Returns the job of a row such as {@code report/running}. All rows of a job are stored in the same Leases. */
     private static String jobOf(String row) {
         return row.split("/", 2)[0];
     }

@@ -59,8 +59,8 @@ final class Leases {
     }
 
     /**
-     * Creates a Lease that was missing, or replaces the version that was read. The request has the uid too: with a version alone, it would
-     * create a Lease anew that was deleted meanwhile.
+     * Creates a Lease that was missing, or replaces the version that was read. The request includes the uid, because
+     * with only a resource version it would recreate a Lease that was deleted meanwhile.
      *
      * @return the Lease as it is stored; null if it was created, changed or deleted since it was read
      */

@@ -48,7 +48,7 @@ final class Tls {
         return sockets;
     }
 
-    /** Returns a clause for the message of a failed connection if the present files cannot be used; else nothing. */
+    /** Returns a text to append to a connection error if the current files are unusable, or else an empty string. */
     String problem() {
         return problem;
     }

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * {@code regente.job.missed}, the gauge {@code regente.job.overdue}, and the gauge {@code regente.job.last.run}, the time of the last run
  * on this node in seconds since 1970, 0 if there was none.
  *
- * <p>The tag {@code job_name} has the name of the job. So has the older tag {@code job}, which Prometheus renames to {@code exported_job}
- * because it has a label of that name.
+ * <p>The tag {@code job_name} contains the name of the job. The older tag {@code job} does too, but Prometheus renames
+ * it to {@code exported_job}, because Prometheus has its own label of that name.
  *
  * <pre>{@code
  * job.listener(new JobMeters(registry, Tags.of("cluster", "orders", "node", "1")));

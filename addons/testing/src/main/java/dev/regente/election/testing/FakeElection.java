@@ -39,7 +39,7 @@ public final class FakeElection implements LeaderElection {
     private static final NodeId SELF = NodeId.of(1);
     private static final int NO_LIMIT = -1;
 
-    private Leadership leadership = nobody();
+    private Leadership leadership = initialLeadership();
     private Lead lead;
     /** How many more leadership checks return true; negative for no limit. */
     private int checksLeft = NO_LIMIT;
@@ -158,7 +158,7 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    private static Leadership nobody() {
+    private static Leadership initialLeadership() {
         return new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
     }
 

@@ -200,7 +200,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     public void received(NodeId from, ElectionMessage message, Host<ElectionMessage> host) {
         Body body = message.body();
         if (from.equals(node.self())) {
-            node.explain("ignored-message", "type", body.type(), "from", from); // a process with the number of this one
+            node.explain(
+                    "ignored-message", "type", body.type(), "from", from); // Another process uses this node's number.
         } else if (body instanceof RowAnswer answer) {
             roles.handleAnswer(answer);
         } else if (body instanceof Introduction it) {

@@ -20,7 +20,7 @@ final class CandidateRules {
     /** The heartbeats of a process, and when they were first seen. */
     private record Seen(long heartbeats, long sinceNanos) {}
 
-    /** @param silenceNanos how long the entry of a living candidate may stay the same */
+    /** Creates the rules. A candidate is considered dead if its entry is unchanged for {@code silenceNanos}. */
     CandidateRules(long silenceNanos) {
         this.silenceNanos = silenceNanos;
     }

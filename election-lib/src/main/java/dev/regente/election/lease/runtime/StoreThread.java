@@ -351,7 +351,7 @@ public final class StoreThread implements StoreLink {
             if (refused.put(election, e.getMessage()) == null) {
                 LOG.error("nobody can lead in '{}': {}", election, e.getMessage());
             }
-            // somebody else may lead: the known holder must stop, as when the record is deleted
+            // Another program may be leading. Report an unknown holder, as for a deleted record, so the leader stops.
             RegisterRow known = change.expected();
             return known.holder() == null
                     ? null
