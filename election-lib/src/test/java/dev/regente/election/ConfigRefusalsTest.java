@@ -80,7 +80,7 @@ class ConfigRefusalsTest {
                         "the hold-down must be positive, not 0 ns",
                         b -> b.preemption(Preemption.afterStable(Duration.ZERO))),
                 row(
-                        "the hold-down must be at most 365 days, not 36500: manual and sticky never ask for the leadership",
+                        "the hold-down must be at most 365 days, not 36500. To turn preemption off, use the policy manual or sticky",
                         b -> b.preemption(Preemption.afterStable(ChronoUnit.FOREVER.getDuration()))),
                 row(
                         "the hold-down (500 ms) must be longer than the timeout (500 ms)",

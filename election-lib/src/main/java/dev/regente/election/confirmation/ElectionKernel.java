@@ -268,7 +268,10 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             last = last.with(last.disk().returned(restored.copy()));
         }
         TermRecord.Disk disk = last.disk();
-        Invariant.check(disk.self().equals(node.self()), "own-record", "the record belongs to " + disk.self());
+        Invariant.check(
+                disk.self().equals(node.self()),
+                "own-record",
+                "the stored votes belong to node " + disk.self() + ", but this node is " + node.self());
         node.setBoot(disk.identity(), disk.boot() + 1);
         roles.observeTerm(last.promisedTerm());
         voter.start(last);

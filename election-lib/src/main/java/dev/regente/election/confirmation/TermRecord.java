@@ -193,7 +193,7 @@ public record TermRecord(
      */
     public static TermRecord fromValue(Value value) {
         if (!(value instanceof Value.Rec rec) || !rec.name().equals("term-record")) {
-            throw new IllegalArgumentException("not a term record: " + value);
+            throw new IllegalArgumentException("expected a term record, but found " + value);
         }
         KnownDisks peers = KnownDisks.NONE;
         for (Value each : rec.seq("peers")) {

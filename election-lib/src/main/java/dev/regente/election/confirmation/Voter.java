@@ -202,7 +202,7 @@ final class Voter {
         Invariant.check(
                 term > promisedTerm() || !node.enforces(Rule.PROMISE_ONCE),
                 "promises-only-grow",
-                term + " after " + promisedTerm());
+                "cannot vote in term " + term + " after voting in term " + promisedTerm());
         // the acknowledgement of the candidate's first heartbeat is written with the vote, which saves a second
         // write. It may be on disk early, because no barrier for another node runs now (R3, R5)
         record = record.withAck(term, to, longestBarrierNanos());

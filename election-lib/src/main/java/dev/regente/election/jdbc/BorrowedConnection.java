@@ -152,7 +152,7 @@ public final class BorrowedConnection implements AutoCloseable {
                 discard();
             }
         } catch (SQLException | RuntimeException e) {
-            LOG.debug("a connection broke after its work", e);
+            LOG.debug("cannot close a database connection after use", e);
         }
     }
 
@@ -173,7 +173,7 @@ public final class BorrowedConnection implements AutoCloseable {
             // caller's read-only transaction keeps its connection.
             return !sawReadOnlyError || (!connection.getAutoCommit() && connection.isReadOnly());
         } catch (SQLException e) {
-            LOG.debug("the settings of a connection cannot be restored", e);
+            LOG.debug("discarding a database connection, because its settings cannot be restored", e);
             return false;
         }
     }

@@ -63,7 +63,9 @@ public final class IdleLimit {
                                 settings,
                                 "SESSION %1$s = CAST(COALESCE(@regente_%1$s, @@SESSION.%1$s) AS UNSIGNED), @regente_%1$s = NULL"));
             } catch (SQLException e) {
-                LOG.warn("the wait_timeout of a connection cannot be restored: {}", Sql.firstLine(e));
+                LOG.warn(
+                        "cannot restore the wait_timeout of a pooled connection, so the database may close it early: {}",
+                        Sql.firstLine(e));
             }
         };
     }

@@ -60,8 +60,9 @@ public record Table(String name) {
         return !Dialect.isMissingTable(e)
                 ? e
                 : new SQLException(
-                        "the table " + name + " has vanished. It is not created again, because tokens and slots would"
-                                + " begin anew: restore it, or stop all instances and start them again",
+                        "the table " + name + " has vanished. Regente does not recreate it while running,"
+                                + " because fencing tokens would restart and jobs could run twice. Restore the table, or stop"
+                                + " all instances and start them again",
                         e.getSQLState(),
                         e.getErrorCode(),
                         e);

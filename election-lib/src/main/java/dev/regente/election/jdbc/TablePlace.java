@@ -24,8 +24,8 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
     public static String checkName(String table) {
         if (!table.matches(IDENTIFIER + "(\\." + IDENTIFIER + ")?")) {
             throw new IllegalArgumentException(
-                    "'" + table + "' is not the name of a table: letters, digits and _, with a"
-                            + " schema before a dot if need be");
+                    "'" + table + "' is not the name of a table: use only letters, digits and _,"
+                            + " in the form table or schema.table");
         }
         return table;
     }
@@ -33,8 +33,9 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
     /** Returns a copy with this schema. */
     public TablePlace inSchema(String name) {
         if (!name.matches(IDENTIFIER)) {
-            throw new IllegalArgumentException("'" + name + "' is not the name of a schema: letters, digits and _."
-                    + " For another name, make it the schema of the pool's connections");
+            throw new IllegalArgumentException(
+                    "'" + name + "' is not a supported schema name: use only letters, digits and _."
+                            + " To use a schema with other characters, set it as the default schema of the connection pool");
         }
         return new TablePlace(name, alternatives, creates, isPerTenant);
     }

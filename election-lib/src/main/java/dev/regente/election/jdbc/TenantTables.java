@@ -38,9 +38,9 @@ public final class TenantTables {
             if (!present.equals(searchPath.get())) {
                 hasWarned = true;
                 LOG.warn(
-                        "a connection has the schema {}, and a guard keeps to the table {}, which it found first. If each tenant"
-                                + " has a schema with a table of its own, use JdbcGuard.schemaPerTenant(). If all share one table,"
-                                + " name its schema (inSchema, regente.schema)",
+                        "a connection uses the schema {}, but the fencing guard still uses the table {}, which it found"
+                                + " first. If each tenant has its own schema and table, use JdbcGuard.schemaPerTenant()."
+                                + " If all share one table, set its schema with inSchema or regente.schema",
                         present,
                         known.name());
             }
@@ -53,7 +53,7 @@ public final class TenantTables {
         if (!found.containsKey(name)) {
             Table first = lookUp(connection, place, name, definition);
             if (found.putIfAbsent(name, first) == null) {
-                LOG.info("uses the table {}", first.name());
+                LOG.info("Regente uses the table {}", first.name());
             }
         }
         return found.get(name);
@@ -93,7 +93,9 @@ public final class TenantTables {
                     : ". The schema " + String.join(", ", elsewhere) + " has a table " + name
                             + ": if that is the one to use, set the schema (inSchema, regente.schema)";
             if (!place.creates()) {
-                throw failure("the table " + home + " does not exist, and is not created here" + hint, missing);
+                throw failure(
+                        "the table " + home + " does not exist, and automatic table creation is turned off" + hint,
+                        missing);
             }
             create(connection, home, definition.of(home, dialect), hint, missing);
         }
@@ -122,12 +124,13 @@ public final class TenantTables {
             if (whyMissing(connection, table) == null) {
                 return; // another process was faster
             }
-            throw failure(Sql.firstLine(missing) + " (an attempt to create it: " + Sql.firstLine(e) + ")" + hint, e);
+            throw failure(
+                    Sql.firstLine(missing) + " (creating the table failed too: " + Sql.firstLine(e) + ")" + hint, e);
         }
         if (hint.isEmpty()) {
-            LOG.info("has created the table {}", table);
+            LOG.info("Regente has created the table {}", table);
         } else {
-            LOG.warn("has created the table {}{}", table, hint);
+            LOG.warn("Regente has created the table {}{}", table, hint);
         }
     }
 

@@ -74,7 +74,7 @@ public final class Transaction {
      */
     public static BorrowedConnection.Work<Boolean> watch(Connection connection, Claim claim) throws SQLException {
         if (connection.getAutoCommit()) {
-            throw new SQLException("the connection commits each statement by itself, and is in no transaction", ENDED);
+            throw new SQLException("a transaction is required, but the connection is in auto-commit mode", ENDED);
         }
         if (needsClaim(connection)) {
             claim.make(connection);

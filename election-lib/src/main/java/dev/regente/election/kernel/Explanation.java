@@ -62,7 +62,8 @@ public record Explanation(String key, List<Detail> details) {
      */
     public static Explanation of(String key, @Nullable Object... details) {
         if (details.length % 2 != 0) {
-            throw new IllegalArgumentException("a name without a value: " + details[details.length - 1]);
+            throw new IllegalArgumentException("details must be pairs of name and value, but there is no value for "
+                    + details[details.length - 1]);
         }
         List<Detail> all = new ArrayList<>();
         for (int i = 0; i < details.length; i += 2) {

@@ -147,6 +147,7 @@ final class ExplanationSentences {
     private String describeLeaseStore() {
         String text = has("holder")
                 ? "the lease record is new or was changed by another program, so this node waits for one lease"
+                        + " duration. This is normal on a first start"
                 : "no node holds the lease yet";
         for (Explanation.Detail detail : explanation.details()) {
             if (!ELECTION_DETAILS.contains(detail.name()) && !isPeer(detail)) {
@@ -197,6 +198,10 @@ final class ExplanationSentences {
             case "not-another-node" -> "the target is not another member of the cluster";
             case "not-heard-lately" -> "the target has not answered recently";
             case "says-that-it-cannot-lead" -> "the target is not eligible";
+            case "has-older-members" -> "the target has not stored the current list of members yet";
+            case "renews-its-term" -> "the leader is asking for a new token";
+            case "the-application-did-not-answer" -> "the application of the leader did not agree in time";
+            case "leader-alive" -> "it already follows a leader";
             default -> translatePattern(reason);
         };
     }
@@ -204,6 +209,9 @@ final class ExplanationSentences {
     private static String translatePattern(String reason) {
         String[][] translations = {
             {"not-eligible: (.*)", "its application reports: $1"},
+            {"held-down for (\\d+) ms more", "the preferred leader must stay a follower for another $1 ms"},
+            {"two-way links to (\\d+) of (\\d+) needed", "it must reach the leader and $2 voters, and reaches $1"},
+            {"pre-check: nobody has links to (\\d+)", "no eligible node can reach the $1 voters that it needs"},
             {
                 "(?:pre-check|lap): (\\d+) of (\\d+) needed said yes",
                 "an election needs $2 voters, and $1 agreed to hold one"

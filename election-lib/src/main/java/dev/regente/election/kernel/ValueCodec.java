@@ -66,11 +66,12 @@ public final class ValueCodec {
         try {
             Value value = read(in, 0);
             if (in.hasRemaining()) {
-                throw new IllegalArgumentException(in.remaining() + " bytes after the end of the value");
+                throw new IllegalArgumentException(
+                        "the encoded value is followed by " + in.remaining() + " unexpected bytes");
             }
             return value;
         } catch (java.nio.BufferUnderflowException e) {
-            throw new IllegalArgumentException("the value ends too early", e);
+            throw new IllegalArgumentException("the encoded value is truncated", e);
         }
     }
 
@@ -103,7 +104,7 @@ public final class ValueCodec {
 
     private static Value read(ByteBuffer in, int depth) {
         if (depth > MAX_DEPTH) {
-            throw new IllegalArgumentException("nested deeper than " + MAX_DEPTH);
+            throw new IllegalArgumentException("the encoded value is nested deeper than " + MAX_DEPTH + " levels");
         }
         int tag = in.get();
         return switch (tag) {
@@ -130,7 +131,7 @@ public final class ValueCodec {
                 }
                 yield new Value.Rec(name, SortedFields.of(names, values));
             }
-            default -> throw new IllegalArgumentException("no value starts with the byte " + tag);
+            default -> throw new IllegalArgumentException("the encoded value has the unknown type tag " + tag);
         };
     }
 
@@ -163,14 +164,15 @@ public final class ValueCodec {
                 return value;
             }
         }
-        throw new IllegalArgumentException("an integer of more than ten bytes");
+        throw new IllegalArgumentException("the encoded value contains an integer of more than ten bytes");
     }
 
     private static int readSize(ByteBuffer in) {
         long size = readLong(in);
         // every item takes at least one byte: a larger size is wrong, and must not allocate memory
         if (size < 0 || size > in.remaining()) {
-            throw new IllegalArgumentException("a size of " + size + " with " + in.remaining() + " bytes left");
+            throw new IllegalArgumentException("the encoded value declares a size of " + size + ", but only "
+                    + in.remaining() + " bytes are left");
         }
         return (int) size;
     }

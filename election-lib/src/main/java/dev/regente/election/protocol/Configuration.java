@@ -32,7 +32,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
         members = List.copyOf(members);
         ElectionMessage.checkTerm(term);
         if (version < 0 || members.size() > MOST_MEMBERS) {
-            throw new IllegalArgumentException("version " + version + " with " + members.size() + " members");
+            throw new IllegalArgumentException("a configuration needs a version of 0 or more and at most "
+                    + MOST_MEMBERS + " members, but has version " + version + " and " + members.size() + " members");
         }
         roster(members); // refuses a repeated id too
     }
@@ -52,7 +53,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
         /** Refuses an address that is too long. */
         public Member {
             if (address.length() > MOST_ADDRESS_CHARS) {
-                throw new IllegalArgumentException("an address of " + address.length() + " characters");
+                throw new IllegalArgumentException("an address may have at most " + MOST_ADDRESS_CHARS
+                        + " characters, but has " + address.length());
             }
         }
 

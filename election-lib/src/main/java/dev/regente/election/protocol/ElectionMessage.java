@@ -26,7 +26,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
      */
     public static void checkTerm(long term) {
         if (term < 0 || term > MAX_TERM) {
-            throw new IllegalArgumentException("a term is from 0 to 2^62, not " + term);
+            throw new IllegalArgumentException("a term must be between 0 and 2^62, but was " + term);
         }
     }
 
@@ -260,7 +260,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
         public RingMessage {
             ids = List.copyOf(ids);
             if (ids.size() > MOST_SIMULATED_IDS || hopsLeft < 0) {
-                throw new IllegalArgumentException("a list of " + ids.size() + " nodes, " + hopsLeft + " hops left");
+                throw new IllegalArgumentException("a ring message may list at most " + MOST_SIMULATED_IDS
+                        + " nodes and needs 0 or more hops left, but has " + ids.size() + " nodes and " + hopsLeft
+                        + " hops left");
             }
         }
 

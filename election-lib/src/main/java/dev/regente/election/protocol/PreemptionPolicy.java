@@ -30,7 +30,7 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
         }
         if (holdDownNanos > MAX_DAYS * DAY_NANOS) {
             throw new IllegalArgumentException("the hold-down must be at most " + MAX_DAYS + " days, not "
-                    + holdDownNanos / DAY_NANOS + ": manual and sticky never ask for the leadership");
+                    + holdDownNanos / DAY_NANOS + ". To turn preemption off, use the policy manual or sticky");
         }
     }
 

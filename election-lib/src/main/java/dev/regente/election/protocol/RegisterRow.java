@@ -22,7 +22,8 @@ public record RegisterRow(long term, NodeId holder, long identity, long version)
         ElectionMessage.checkTerm(term);
         if (version < 0 || (holder != null && identity == 0)) {
             throw new IllegalArgumentException(
-                    "no row of an election: version " + version + ", holder " + holder + ", identity " + identity);
+                    "the lease record is invalid, because its version is negative or its holder has no identity:"
+                            + " version " + version + ", holder " + holder + ", identity " + identity);
         }
     }
 

@@ -39,11 +39,13 @@ public record ClassicSettings(
         order = List.copyOf(order);
         observers = List.copyOf(observers);
         if (order.isEmpty() || order.stream().distinct().count() != order.size()) {
-            throw new IllegalArgumentException("a ring is a list of different nodes, not " + order);
+            throw new IllegalArgumentException("a ring needs at least one node and no duplicates, but was " + order);
         }
         if (hopNanos < 0 || successors < 1 || hopLimit < 0 || heartbeatNanos < 0) {
-            throw new IllegalArgumentException("negative times or limits, or no successor: " + hopNanos + ", "
-                    + successors + ", " + hopLimit + ", " + heartbeatNanos);
+            throw new IllegalArgumentException(
+                    "a ring needs at least one successor, and no negative times or limits, but has hopNanos " + hopNanos
+                            + ", successors " + successors + ", hopLimit " + hopLimit + ", heartbeatNanos "
+                            + heartbeatNanos);
         }
     }
 

@@ -110,6 +110,6 @@ class StateFieldsTest {
                 .hasToString("refused-vote, term=6, from=n2");
         assertThatThrownBy(() -> Explanation.of("refused-vote", "term"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a name without a value: term");
+                .hasMessage("details must be pairs of name and value, but there is no value for term");
     }
 }

@@ -64,7 +64,7 @@ record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens toke
             throw new IOException(file + " cannot be read (" + e + ")", e);
         }
         if (bytes.length > MAX_FILE_BYTES) {
-            throw new IOException(file + " has more than " + MAX_FILE_BYTES + " bytes");
+            throw new IOException(file + " is larger than the limit of " + MAX_FILE_BYTES + " bytes");
         }
         return bytes;
     }

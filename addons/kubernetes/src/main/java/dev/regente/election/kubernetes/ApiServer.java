@@ -55,8 +55,8 @@ final class ApiServer {
             answer = fresh.equals(token) ? answer : exchange(method, path, body, fresh, timeoutMillis);
         }
         if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
-            throw new IOException("401 Unauthorized: it does not accept the token or the client certificate,"
-                    + " which may have expired; the token is read again for each request");
+            throw new IOException("401 Unauthorized: the API server rejects the token or the client"
+                    + " certificate. Renew it if it has expired; no restart is needed");
         }
         if (answer.status() == TOO_MANY_REQUESTS) {
             throw throttledException();
@@ -66,8 +66,8 @@ final class ApiServer {
 
     private static IOException throttledException() {
         return new OutageException(
-                "429 Too Many Requests: it is overloaded or throttles this client, which pauses as"
-                        + " Retry-After says; a FlowSchema can give Leases priority",
+                "429 Too Many Requests: the API server is overloaded or is throttling this client. Requests"
+                        + " pause as its Retry-After header asks. A FlowSchema can give requests for Leases priority",
                 null);
     }
 
@@ -134,7 +134,8 @@ final class ApiServer {
     private HttpURLConnection prepare(String method, String path, String token, int timeoutMillis) throws IOException {
         if (!token.chars().allMatch(each -> each > ' ' && each <= '~')) {
             // The JDK would reject the token too, but would quote it in its message.
-            throw new IOException("the token contains a space, a line break or a character that is not ASCII");
+            throw new IOException(
+                    "the Kubernetes bearer token is invalid: it contains a space, a line break or a character that is not ASCII");
         }
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(access.server() + path).toURL().openConnection(access.proxy());

@@ -31,7 +31,7 @@ final class Background<T> extends FutureTask<T> {
             throw timeout.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted");
+            throw new InterruptedIOException("interrupted while waiting for Kubernetes");
         } catch (ExecutionException e) {
             if (e.getCause() instanceof Error error) {
                 throw error;

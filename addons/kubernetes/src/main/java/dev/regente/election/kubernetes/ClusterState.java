@@ -64,7 +64,8 @@ final class ClusterState {
             long millis = (System.nanoTime() - began) / 1_000_000;
             if (next.holder() != 0
                     && millis > Math.max(SLOW_MILLIS, next.lease().toMillis() / 4)) {
-                throw new IOException("storing the next token in " + name + " took " + millis + " ms");
+                throw new IOException("storing the next fencing token in the Lease " + name + " took " + millis
+                        + " ms, which is too long for the lease duration. This node will try again");
             }
         }
     }

@@ -141,7 +141,7 @@ final class Kubeconfig {
             // refused below, without the text: it may contain a password
         }
         throw new IOException(
-                "the " + key + " of its cluster is no URL like " + schemes.replace("?", "") + "://host:port");
+                "the " + key + " of its cluster is not a URL of the form " + schemes.replace("?", "") + "://host:port");
     }
 
     private static Access.Tokens tokens(Part user, Part cluster) {

@@ -43,7 +43,7 @@ public final class KubernetesLeases implements LeaseStore {
     private KubernetesLeases(ApiServer server, String namespace, @Nullable String address, boolean startsInOutage) {
         if (!namespace.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
             throw new IllegalArgumentException(
-                    "'" + namespace + "' is not a namespace: that has 1 to 63 of a-z, 0-9 and -");
+                    "'" + namespace + "' is not a namespace name: use 1 to 63 lower-case letters, digits and hyphens");
         }
         this.server = server;
         this.namespace = namespace;
@@ -94,8 +94,9 @@ public final class KubernetesLeases implements LeaseStore {
             return of(Kubeconfig.read(files, environment));
         }
         if (host.isEmpty()) {
-            throw new IllegalArgumentException("this process is in no pod (KUBERNETES_SERVICE_HOST is not set):"
-                    + " outside a cluster, set KUBECONFIG to the path of a kubeconfig");
+            throw new IllegalArgumentException(
+                    "this process is not running in a Kubernetes pod (KUBERNETES_SERVICE_HOST is not set):"
+                            + " outside a cluster, set KUBECONFIG to the path of a kubeconfig");
         }
         return of(Access.ofPod(host, environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"), serviceAccount));
     }

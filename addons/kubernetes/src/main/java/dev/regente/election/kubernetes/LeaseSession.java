@@ -103,7 +103,7 @@ final class LeaseSession implements LeaseStore.Session {
         if (!isSameHolder && !lease.holder().isEmpty()) {
             throw new LeaseStore.RefusedException("the Lease " + lease.name() + " is held by '"
                     + lease.holder().replaceAll("\\p{Cntrl}", " ")
-                    + "', which is another kind of elector: stop that one and then"
+                    + "', which is another kind of elector: stop that program and then"
                     + " delete the Lease, or give this cluster another name");
         }
         return write(election, lease, state.unknownRecord(), false);

@@ -51,8 +51,8 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
             }
             if (!Objects.equals(slotIn(row), expected)) {
                 if (isProposed) {
-                    throw new IOException("409 Conflict: another node changed the slot of " + job
-                            + " during this write, which may or may not have taken effect before");
+                    throw new IOException("409 Conflict: another node updated the last run of the job " + job
+                            + " at the same time, so it is unknown whether this node's update took effect");
                 }
                 return false;
             }

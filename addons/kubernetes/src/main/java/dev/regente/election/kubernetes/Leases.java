@@ -98,7 +98,7 @@ final class Leases {
         if ((answer.status() == HTTP_OK || answer.status() == HTTP_CREATED) && lease != null) {
             return lease;
         }
-        String said = answer.body().path("message").asText("the answer is not one of Kubernetes");
+        String said = answer.body().path("message").asText("the response is not from a Kubernetes API server");
         said = said.substring(0, Math.min(said.length(), MAX_MESSAGE_CHARS)).replaceAll("\\p{Cntrl}", " ");
         if (answer.status() == HTTP_FORBIDDEN) {
             throw new IOException("403 Forbidden: " + said + adviceFor(said));

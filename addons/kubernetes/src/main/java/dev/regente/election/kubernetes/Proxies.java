@@ -43,7 +43,8 @@ final class Proxies {
         }
         QueuedLog.of(KubernetesLeases.class)
                 .warn(
-                        "{} is no URL like http://host:port without a password: connecting to {} directly",
+                        "Ignoring {}, and connecting to {} without a proxy. The variable must have the form"
+                                + " http://host:port, without a user name or password",
                         variable,
                         server);
         return Proxy.NO_PROXY;

@@ -42,7 +42,7 @@ class KubeconfigIT {
             current-context: x | current-context: y | has no context 'y'
             user: u, | user: v, | has no user 'v'
             s3cret } | s3cret ] | is not YAML in line 2
-            https://127.0.0.1:1 | ftp://u:s3cret@127.0.0.1 | the server of its cluster is no URL
+            https://127.0.0.1:1 | ftp://u:s3cret@127.0.0.1 | the server of its cluster is not a URL
             server: | insecure-skip-tls-verify: true, server: | has insecure-skip-tls-verify
             server: | certificate-authority: missing.crt, server: | missing.crt does not exist
             server: | certificate-authority-data: czNjcmV0, server: | a certificate or its key cannot be used
@@ -91,7 +91,7 @@ class KubeconfigIT {
             500 | {"message":"etcdserver: leader changed"} | status 500 for create of the Lease shop/orders.regente.state: etcdserver | 2
             403 | {"message":"is forbidden: exceeded quota: q"} | exceeded quota: q; raise that ResourceQuota | 2
             403 | {"message":"admission webhook denied the request"} | 403 Forbidden: admission webhook denied the request | 2
-            201 | <html> | the answer is not one of Kubernetes | 2
+            201 | <html> | the response is not from a Kubernetes API server | 2
             """)
     void failedWriteHasItsWords(int status, String body, String message, int writesOfTwoCalls) throws IOException {
         List<String> writes = new CopyOnWriteArrayList<>();

@@ -50,13 +50,13 @@ public final class ElectionMeters implements ElectionMetrics {
         this.registry = registry;
         this.tags = tags;
         this.leads = Counter.builder("regente.leads")
-                .description("Leaderships of this node that began")
+                .description("How often this node became the leader")
                 .tags(tags)
                 .register(registry);
         this.tenure = timer("regente.lead.tenure", "How long leaderships of this node lasted");
-        this.slack = timer("regente.lease.slack", "What was left of a lease when it was extended");
-        this.writes = timer("regente.record.write", "Until a record was durable");
-        this.pauses = timer("regente.pause", "Times that this process stood still");
+        this.slack = timer("regente.lease.slack", "The time that remained of the lease when it was renewed");
+        this.writes = timer("regente.record.write", "The time to write an election record to disk");
+        this.pauses = timer("regente.pause", "Pauses of this process, such as for garbage collection");
     }
 
     private Timer timer(String name, String description) {
@@ -77,7 +77,7 @@ public final class ElectionMeters implements ElectionMetrics {
         gauge("regente.leader", "Deprecated: use regente.leader.node", name, ElectionMeters::leader);
         gauge(
                 "regente.mute",
-                "1 if this node has no vote, as after a lost disk",
+                "1 if this node cannot vote, for example because its disk was lost",
                 name,
                 each -> each.whyMute().isPresent() ? 1 : 0);
         gauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()

@@ -62,7 +62,7 @@ public final class JobMeters implements JobListener {
         return overdueSlots.computeIfAbsent(job, any -> {
             AtomicLong slots = new AtomicLong();
             Gauge.builder("regente.job.overdue", slots, AtomicLong::doubleValue)
-                    .description("Slots of the job that no node has taken, as a node that does not lead sees it")
+                    .description("Scheduled runs of the job that no node has started, as seen by a follower")
                     .tags(tagsOf(job))
                     .strongReference(true)
                     .register(registry);

@@ -96,7 +96,7 @@ public final class FakeElection implements LeaderElection {
     public synchronized FakeElection lead(long token) {
         if (token <= leadership.term()) {
             throw new IllegalArgumentException(
-                    "the token of a new lead is larger than " + leadership.term() + ", not " + token);
+                    "a new token must be larger than the current term " + leadership.term() + ", but was " + token);
         }
         endLeadership(leaderless(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> leads(token));
@@ -109,7 +109,8 @@ public final class FakeElection implements LeaderElection {
     /** Makes another node the leader, under the next token. A leadership of this node ends as {@link RevokeReason#SUPERSEDED}. */
     public synchronized FakeElection follow(int leader) {
         if (leader == SELF.number()) {
-            throw new IllegalArgumentException("this node is node 1: use lead(token)");
+            throw new IllegalArgumentException(
+                    "cannot follow node 1, because that is this node. To make it the leader, call lead(token)");
         }
         endLeadership(
                 new Leadership(Optional.of(NodeId.of(leader)), leadership.term() + 1, false, false, Instant.now()),
@@ -195,7 +196,7 @@ public final class FakeElection implements LeaderElection {
 
     @Override
     public <X extends Exception> void runIfLeader(Election.LeaderWork<X> work) throws X {
-        Lead now = lead().orElseThrow(() -> new NotLeaderException("node 1 does not lead"));
+        Lead now = lead().orElseThrow(() -> new NotLeaderException("node 1 is not the leader"));
         work.run(now.token());
     }
 

@@ -111,11 +111,11 @@ public final class CandidateRegistration {
     private void updateObstacle(List<Candidate> present) {
         String now = present.size() < MAX_CANDIDATES
                 ? null
-                : "there are " + MAX_CANDIDATES + " candidates already, which is the most";
+                : "there are " + MAX_CANDIDATES + " candidates already, which is the maximum";
         for (Candidate other : present) {
             if (!CandidateRules.areCompatible(other, self)) {
-                now = "candidate " + other + " runs with other settings (" + other.settings() + ") than this one ("
-                        + self.settings() + "), which cannot lead until all such candidates have stopped";
+                now = "candidate " + other + " has different settings (" + other.settings() + ") from this node ("
+                        + self.settings() + "), so this node cannot lead until all such candidates have stopped";
             }
         }
         setObstacle(now);
@@ -123,9 +123,9 @@ public final class CandidateRegistration {
 
     private void setObstacle(@Nullable String now) {
         if (now != null && obstacle == null) {
-            LOG.warn("waits as a follower: {}", now);
+            LOG.warn("This node cannot become the leader yet, and only follows: {}", now);
         } else if (now == null && obstacle != null) {
-            LOG.info("{} waits no longer, and is a candidate", id());
+            LOG.info("{} is now registered as a candidate, and can become the leader", id());
         }
         obstacle = now;
     }
@@ -211,7 +211,9 @@ public final class CandidateRegistration {
         // If two candidates have created a key at the same time, the key of the lowest number wins.
         if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
             throw new RegistrationException(
-                    "the " + settings.name() + " has another candidate in the place of " + id(), null);
+                    "another process has registered as candidate " + id() + " in the " + settings.name()
+                            + ", so this node must register again",
+                    null);
         }
         Map<NodeId, Address> others = new TreeMap<>();
         for (Candidate other : present) {
@@ -270,7 +272,10 @@ public final class CandidateRegistration {
         try {
             session.leave(self);
         } catch (IOException | RuntimeException e) {
-            LOG.debug("{} cannot leave the list of candidates, from which others will remove it", id(), e);
+            LOG.debug(
+                    "{} cannot remove itself from the list of candidates; the other nodes will remove it later",
+                    id(),
+                    e);
         }
     }
 }

@@ -51,8 +51,8 @@ public final class StoreThread implements StoreLink {
     private static final long NEXT_REQUEST_MILLIS = 50;
 
     private static final String POOL_ADVICE =
-            ". If the application's requests have used up a pool, give the election one of its own;"
-                    + " behind a pooler such as PgBouncer, also a database entry or user of its own there";
+            ". If the application has exhausted the connection pool, give the election a pool of its own."
+                    + " Behind a pooler such as PgBouncer, also give it its own database entry or user";
 
     private static final ElectionCodec CODEC = new ElectionCodec();
     private static final Request END = new Request("", null, answer -> {});
@@ -172,7 +172,7 @@ public final class StoreThread implements StoreLink {
         boolean mayWaitForPool = failure == null && registration.settings.name().equals("database");
         return problem != null
                 ? problem + (mayWaitForPool ? POOL_ADVICE : "")
-                : "its lease ended before the " + registration.settings.name()
+                : "its lease expired before the " + registration.settings.name()
                         + " had renewed it (the last request took " + answerNanos / 1_000_000
                         + " ms; was this process paused?)";
     }
@@ -290,7 +290,7 @@ public final class StoreThread implements StoreLink {
             handleFailure(e);
         }
         if (hasEnded || abandoned) {
-            throw new IOException("this node stops");
+            throw new IOException("this node is shutting down");
         }
         upkeepSinceNanos = NanoClock.nanos();
         markWaiting();
@@ -349,7 +349,7 @@ public final class StoreThread implements StoreLink {
             return new RegisterRow(now.token(), holder, now.identity(), now.version());
         } catch (LeaseStore.RefusedException e) {
             if (refused.put(election, e.getMessage()) == null) {
-                LOG.error("nobody can lead in '{}': {}", election, e.getMessage());
+                LOG.error("No node can become the leader of the election '{}': {}", election, e.getMessage());
             }
             // Another program may be leading. Report an unknown holder, as for a deleted record, so the leader stops.
             RegisterRow known = change.expected();
@@ -379,7 +379,8 @@ public final class StoreThread implements StoreLink {
 
     private void handleFailure(Throwable e) {
         if (e instanceof InterruptedException) {
-            LOG.warn("the thread for the lease store was interrupted, and goes on");
+            LOG.warn(
+                    "the lease store thread was interrupted; it ignores the interrupt. Do not interrupt Regente's threads");
         } else if (e instanceof IOException || e instanceof RuntimeException) {
             failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         } else {
