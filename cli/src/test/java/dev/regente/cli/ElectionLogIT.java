@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
+import dev.regente.election.JdbcRegister;
 import dev.regente.election.Safety;
+import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.LogQueue;
 import dev.regente.election.observe.Health;
 import dev.regente.election.tcp.LoopbackPorts;
+import dev.regente.support.KubeApiServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,9 +27,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.sqlite.SQLiteDataSource;
 
 /**
  * Compares what three real nodes log with the files in the resource folder {@code logs}, which show it as a user reads it.
+ * Also checks that a first start with a lease store logs no warning.
  *
  * <p>The order of the lines and the numbers of tokens and terms depend on timing, and are ignored. A busy machine may cause an
  * extra election, so further lines about leaders are allowed at INFO. Any other line, and so any warning, fails the test.
@@ -78,6 +84,55 @@ class ElectionLogIT {
         two.close();
         one.close();
         assertLogged("4-shutdown.txt");
+    }
+
+    @Test
+    void firstStartWithADatabaseLogsNoWarning() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        SQLiteDataSource database = new SQLiteDataSource();
+        database.setUrl("jdbc:sqlite:" + directory.resolve("leases.db"));
+        startWith(JdbcRegister.of(database));
+        awaitLine("INFO Node 1 is now the leader");
+        startWith(JdbcRegister.of(database));
+        awaitLine("INFO Node 2 follows node 1");
+        assertNoWarningUntilClosed();
+    }
+
+    @Test
+    void firstStartOnKubernetesWaitsForOneLeaseWithoutWarning() throws Exception {
+        try (KubeApiServer server = KubeApiServer.start(directory.resolve("server"))) {
+            System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+            startWith(KubernetesLeases.fromKubeconfig(server.directory().resolve("kubeconfig")));
+            assertThat(awaitLine("Node 1 has had no leader"))
+                    .startsWith("INFO")
+                    .contains("This is normal on a first start.");
+            assertNoWarningUntilClosed();
+        }
+    }
+
+    private void startWith(LeaseStore store) throws ElectionStartException {
+        Election node = Election.builder("logs")
+                .register(store)
+                .bind("127.0.0.1:0")
+                .lease(Duration.ofMinutes(10))
+                .withoutWarmUp()
+                .build();
+        nodes.add(node);
+        node.start();
+    }
+
+    private String awaitLine(String part) {
+        await(() -> loggedLines().stream().anyMatch(line -> line.contains(part)), this::loggedLines);
+        return loggedLines().stream()
+                .filter(line -> line.contains(part))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** Closes all nodes. Only a store that is slow, because the machine is busy, may have caused a warning. */
+    private void assertNoWarningUntilClosed() {
+        nodes.forEach(Election::close);
+        assertThat(loggedLines()).allMatch(line -> line.startsWith("INFO") || line.contains("has not answered for"));
     }
 
     /** Starts a node. Node 1 only votes, so that each step has only one possible winner. */

@@ -50,6 +50,9 @@ final class LeaderLog {
         /** Says which links or disk are too slow for the settings; empty if none is. */
         Optional<String> slowness();
 
+        /** Whether this node is a candidate that only waits for the lease of an unknown holder to expire. */
+        boolean waitsForUnknownHolder(String election);
+
         /** Returns the state of an election that has no leader, as {@code Explanation.toSentence} gives it. */
         String state(String election);
     }
@@ -306,7 +309,10 @@ final class LeaderLog {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
             // the nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns
-            boolean isStarting = !hasKnownLeader && now - since < MINUTE && countReachable(links) < roster.quorum();
+            boolean waitsForPeers = now - since < MINUTE && countReachable(links) < roster.quorum();
+            // A new Kubernetes Lease looks like a deleted one, so the first leader must wait for a whole lease.
+            boolean waitsForLease = leaderless.stream().allMatch(view::waitsForUnknownHolder);
+            boolean isStarting = !hasKnownLeader && (waitsForPeers || waitsForLease);
             (isStarting ? info : warn)
                     .accept(" has had no leader" + inElections(leaderless) + " for " + formatDuration(now - since)
                             + ": " + describeWhyNoLeader(leaderless.get(0)));

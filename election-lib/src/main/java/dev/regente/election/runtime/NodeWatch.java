@@ -5,6 +5,7 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.ClockWatch;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
@@ -205,6 +206,16 @@ final class NodeWatch implements LeaderLog.View {
             }
         }
         return null;
+    }
+
+    @Override
+    public boolean waitsForUnknownHolder(String election) {
+        for (KernelHost<?> host : node.hosts()) {
+            if (nameInLog(host).equals(election) && host.setup().kernel() instanceof LeaseKernel kernel) {
+                return kernel.isHolderUnknown() && kernel.whyIneligible() == null;
+            }
+        }
+        return false;
     }
 
     @Override

@@ -52,6 +52,15 @@ class ExplanationSentencesTest {
     }
 
     @Test
+    void reasonsAgainstATransferAreSpelledOut() {
+        assertThat(sentence("keeps-the-lead", "reason", "held-down for 800 ms more"))
+                .isEqualTo(
+                        "Leadership was not transferred: the preferred leader must stay a follower for another 800 ms.");
+        assertThat(sentence("does-not-ask-for-the-lead", "reason", "two-way links to 1 of 2 needed"))
+                .endsWith("it must reach the leader and 2 voters, and reaches 1.");
+    }
+
+    @Test
     void unknownKeyIsShownWithItsDetails() {
         assertThat(sentence("lap-stuck", "of", "n2", "seq", 7)).isEqualTo("Lap stuck (of: node 2, seq: 7).");
     }

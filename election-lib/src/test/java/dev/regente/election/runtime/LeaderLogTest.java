@@ -27,6 +27,7 @@ class LeaderLogTest {
     private final Map<NodeId, String> links = new TreeMap<>(Map.of(N2, "connected", N3, "connected"));
     private final List<String> lines = new ArrayList<>();
     private String nonVotingReason;
+    private boolean waitsForUnknownHolder;
     private Optional<String> clockProblem = Optional.empty();
     private Optional<String> storeProblem = Optional.empty();
     private Optional<String> slowness = Optional.empty();
@@ -66,6 +67,11 @@ class LeaderLogTest {
                 @Override
                 public Optional<String> slowness() {
                     return slowness;
+                }
+
+                @Override
+                public boolean waitsForUnknownHolder(String election) {
+                    return waitsForUnknownHolder;
                 }
 
                 @Override
@@ -211,6 +217,23 @@ class LeaderLogTest {
         assertLogged();
         advanceSeconds(1);
         assertThat(lines).singleElement().asString().startsWith("WARN Node 1 has had no leader for 10 s");
+    }
+
+    @Test
+    void waitForAnUnknownHolderIsAWarningOnlyAfterALeaderWasKnown() {
+        waitsForUnknownHolder = true;
+        log.opened("", now);
+        advanceSeconds(70);
+        assertLogged(
+                "INFO Node 1 has had no leader for 10 s: no node has been elected yet.",
+                "INFO Node 1 has had no leader for 70 s: no node has been elected yet.");
+        publish("", new LeaderChanged(N2, 1, false, "heard"));
+        advanceSeconds(1);
+        publish("", new LeaderChanged(null, 0, false, "holder-unknown"));
+        advanceSeconds(10);
+        assertLogged(
+                "INFO Node 1 follows node 2 (term 1).",
+                "WARN Node 1 has had no leader for 10 s: no node has been elected yet.");
     }
 
     @Test

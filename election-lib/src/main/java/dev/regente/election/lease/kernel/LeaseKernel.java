@@ -122,6 +122,11 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         return access.highestTerm();
     }
 
+    /** Whether the row is new or was reset, so that this node cannot tell whether an earlier holder still leads. */
+    public boolean isHolderUnknown() {
+        return access.row().isHolderUnknown();
+    }
+
     /** Why this node may not lead now, or null if it may. */
     public String whyIneligible() {
         return roles.whyIneligible();
