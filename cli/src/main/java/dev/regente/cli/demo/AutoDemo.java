@@ -3,7 +3,7 @@ package dev.regente.cli.demo;
 import dev.regente.election.loop.Waits;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,10 +43,10 @@ final class AutoDemo {
     DemoReport run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         int principal = nodes.principal();
-        watch.await(seen -> seen.isSettledUnder(principal) || !nodes.allRun(), TIMEOUT);
-        if (!watch.isSettledUnder(principal)) {
+        watch.await(seen -> seen.isInSyncWith(principal) || !nodes.areAllRunning(), TIMEOUT);
+        if (!watch.isInSyncWith(principal)) {
             throw new IOException(
-                    nodes.allRun()
+                    nodes.areAllRunning()
                             ? "the cluster did not agree on node " + principal + " within " + TIMEOUT.toSeconds()
                                     + " s: " + watch.views()
                             : "a node ended while the cluster started");
@@ -72,15 +72,15 @@ final class AutoDemo {
 
         // after an aborted script a node may be down; it, too, must have every sale
         for (int id : nodes.ids()) {
-            if (!nodes.runs(id)) {
+            if (!nodes.isRunning(id)) {
                 nodes.start(id);
             }
         }
-        if (!watch.await(seen -> seen.isSettledUnder(principal), TIMEOUT)) {
+        if (!watch.await(seen -> seen.isInSyncWith(principal), TIMEOUT)) {
             problems.add("at the end the nodes did not come to rest under the principal: " + watch.views());
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
-        // waits for the next heartbeat, with which followers learn that the last entries are committed
+        // Wait for the next heartbeat, which tells the followers that the last entries are committed.
         watch.await(seen -> copiesAreEqual(copies), pace.settling());
         Verdict verdict = Verdict.of(ledger, before, nodes.ids(), copies);
         return DemoReport.of(settings, start, script.kills, script.returns, watch.leads(), ledger, verdict, problems);
@@ -95,9 +95,10 @@ final class AutoDemo {
             String cpf = SampleUsers.SELLERS.get(i % SampleUsers.SELLERS.size());
             SalesClient client = SampleUsers.newClient(nodes);
             client.login(cpf, SampleUsers.PASSWORD);
-            Seller.Rhythm rhythm = new Seller.Rhythm(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
+            Seller.Schedule schedule =
+                    new Seller.Schedule(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
             List<String> ids = stores.stream().map(Place::id).toList();
-            threads.add(Waits.daemon("seller-" + (i + 1), new Seller(client, cpf, ids, rhythm, ledger, stop)));
+            threads.add(Waits.daemon("seller-" + (i + 1), new Seller(client, cpf, ids, schedule, ledger, stop)));
         }
         progress.accept(settings.clients() + " clients are logged in, once each, and sell");
         threads.forEach(Thread::start);

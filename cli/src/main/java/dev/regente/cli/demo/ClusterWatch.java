@@ -17,7 +17,10 @@ import java.util.function.Predicate;
 final class ClusterWatch {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
 
-    /** A poll costs the nodes as much as a sale: more frequent ones would slow down what is measured. */
+    /**
+     * The polling interval. A poll costs a node as much as a sale, so polling more often would distort the
+     * measurements.
+     */
     private static final long PERIOD_MILLIS = 100;
 
     /** The state that a node reported last; the leader is 0 if the node knows none. */
@@ -39,7 +42,7 @@ final class ClusterWatch {
     private void poll() throws InterruptedException {
         for (int id : nodes.ids()) {
             views.remove(id);
-            if (nodes.runs(id)) {
+            if (nodes.isRunning(id)) {
                 pollNode(id);
             }
         }
@@ -65,12 +68,12 @@ final class ClusterWatch {
         }
     }
 
-    /** The last views of the nodes that answer. */
+    /** Returns the last views of the nodes that answer. */
     Map<Integer, View> views() {
         return Map.copyOf(views);
     }
 
-    /** The node that reports that it coordinates and serves; if there are two, the one with the later term. */
+    /** Returns the node that reports that it coordinates and serves; if there are two, the one with the later term. */
     OptionalInt coordinator() {
         return views.entrySet().stream()
                 .filter(view -> view.getValue().leader() == view.getKey()
@@ -80,25 +83,27 @@ final class ClusterWatch {
                 .orElse(OptionalInt.empty());
     }
 
-    /** All coordinators seen, in order. */
+    /** Returns all coordinators seen, in order. */
     List<Lead> leads() {
         return List.copyOf(leads);
     }
 
-    /** Whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader. */
+    /**
+     * Returns whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader.
+     */
     boolean allMayVote() {
         return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);
     }
 
-    /** Whether all nodes answer, may vote and follow this leader, and it serves. */
+    /** Returns whether all nodes answer, may vote and follow this leader, and it serves. */
     boolean allFollow(int leader) {
         return coordinator().equals(OptionalInt.of(leader))
                 && allMayVote()
                 && views.values().stream().allMatch(view -> view.leader() == leader);
     }
 
-    /** Whether all nodes follow this leader, it serves, and all logs have the same length. */
-    boolean isSettledUnder(int leader) {
+    /** Returns whether all nodes follow this leader, it serves, and all logs have the same length. */
+    boolean isInSyncWith(int leader) {
         return allFollow(leader)
                 && views.values().stream().map(View::lastIndex).distinct().count() == 1;
     }

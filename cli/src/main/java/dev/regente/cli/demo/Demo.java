@@ -29,7 +29,7 @@ public final class Demo {
     private final List<String> serverOptions;
     private final Locale language;
     private final PrintWriter out;
-    private volatile boolean ending;
+    private volatile boolean shuttingDown;
 
     /**
      * @param firstPort the HTTP port of node 1, after which the others follow; empty for any free ports
@@ -74,8 +74,9 @@ public final class Demo {
         int run(Nodes nodes) throws IOException, InterruptedException, SalesException;
     }
 
-    /** @param watched whether to start a {@link DemoServer} for the cluster page */
-    private int withServers(boolean watched, Demonstration demonstration) throws IOException, InterruptedException {
+    /** @param withControlServer whether to start a {@link DemoServer} for the cluster page */
+    private int withServers(boolean withControlServer, Demonstration demonstration)
+            throws IOException, InterruptedException {
         List<Integer> ports;
         try {
             ports = ServerNodes.ports(settings.nodes(), firstPort);
@@ -85,10 +86,10 @@ public final class Demo {
         }
         Path directory = Files.createTempDirectory("regente-demo");
         ServerNodes nodes = new ServerNodes(directory, ports, serverOptions);
-        Optional<DemoServer> server = watched ? Optional.of(startServer(nodes, directory)) : Optional.empty();
+        Optional<DemoServer> server = withControlServer ? Optional.of(startServer(nodes, directory)) : Optional.empty();
         // for Ctrl-C, which may come at any point
         Thread cleanup = new Thread(() -> {
-            ending = true;
+            shuttingDown = true;
             nodes.processes().close();
             nodes.processes().deleteFiles();
         });
@@ -103,7 +104,7 @@ public final class Demo {
         } catch (IOException e) {
             print("failed: " + e.getMessage());
             nodes.ids().stream()
-                    .filter(id -> !nodes.runs(id))
+                    .filter(id -> !nodes.isRunning(id))
                     .forEach(id -> print(
                             "node " + id + " has ended: " + nodes.processes().lastLines(id)));
         } catch (SalesException e) {
@@ -147,9 +148,9 @@ public final class Demo {
         }
     }
 
-    /** Prints a line, unless the program is being ended: later failures are consequences of that. */
+    /** Prints a line, unless the JVM is shutting down. Failures during a shutdown are only its side effects. */
     private void print(String line) {
-        if (!ending) {
+        if (!shuttingDown) {
             out.println(line);
             out.flush();
         }

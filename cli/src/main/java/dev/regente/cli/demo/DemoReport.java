@@ -12,8 +12,9 @@ import java.util.stream.Stream;
  * The result of a demonstration: its events, and whether all checks passed. The components are the fields of the JSON
  * report; times are in milliseconds, null if unknown.
  *
- * @param calmGapMillis the median of the longest gap between acknowledgements in two undisturbed seconds
- * @param coordinators all that were seen, in order
+ * @param calmGapMillis the baseline for comparison: the median, over two-second periods without failures, of the
+ *     longest gap between acknowledgements
+ * @param coordinators all coordinators that were observed, in order
  * @param failures all reasons why the demonstration failed
  */
 record DemoReport(
@@ -35,11 +36,11 @@ record DemoReport(
      * A killed coordinator.
      *
      * @param gapMillis how long clients received no acknowledgement
-     * @param changeMillis from its last acknowledgement to the first one of the next coordinator
+     * @param changeMillis the time from its last acknowledgement to the first one of the next coordinator
      */
     record Kill(double atMillis, int node, long pid, String role, Double gapMillis, Double changeMillis) {}
 
-    /** A return of the principal as coordinator. */
+    /** An event in which the principal, the preferred leader, became coordinator again. */
     record Return(double atMillis, long term, Double gapMillis, Double changeMillis) {}
 
     record Lead(double atMillis, int node, long term) {}
@@ -48,7 +49,11 @@ record DemoReport(
 
     record Latency(Double p50, Double p90, Double p99, Double max) {}
 
-    /** @param startNanos the time from which all times are counted */
+    /**
+     * Builds the report from the recorded events and sales.
+     *
+     * @param startNanos the time from which all times are counted
+     */
     static DemoReport of(
             Demo.Settings settings,
             long startNanos,
@@ -73,7 +78,7 @@ record DemoReport(
         Sample latencies = new Sample();
         sold.forEach(sale -> latencies.add((sale.acknowledgedNanos() - sale.sentNanos()) / 1e6));
         Sample calm = new Sample();
-        timing.calmGaps(events).forEach(nanos -> calm.add(nanos / 1e6));
+        timing.baselineGaps(events).forEach(nanos -> calm.add(nanos / 1e6));
         List<String> failures = failures(kills, returns, sold.isEmpty(), verdict, problems);
         return new DemoReport(
                 failures.isEmpty(),
@@ -82,7 +87,7 @@ record DemoReport(
                 settings.seconds(),
                 kills.stream()
                         .map(kill -> new Kill(
-                                moment(kill.atNanos() - startNanos),
+                                roundedMillis(kill.atNanos() - startNanos),
                                 kill.node(),
                                 kill.pid(),
                                 kill.principal() ? "principal" : "temporary",
@@ -91,14 +96,14 @@ record DemoReport(
                         .toList(),
                 returns.stream()
                         .map(back -> new Return(
-                                moment(back.atNanos() - startNanos),
+                                roundedMillis(back.atNanos() - startNanos),
                                 back.term(),
                                 millis(timing.gapAround(back.atNanos())),
                                 millis(timing.changeNear(back.atNanos()))))
                         .toList(),
                 quantile(calm, 0.5),
                 leads.stream()
-                        .map(lead -> new Lead(moment(lead.atNanos() - startNanos), lead.node(), lead.term()))
+                        .map(lead -> new Lead(roundedMillis(lead.atNanos() - startNanos), lead.node(), lead.term()))
                         .toList(),
                 new Sales(
                         sold.size()
@@ -147,7 +152,7 @@ record DemoReport(
         return failures;
     }
 
-    private static double moment(long nanos) {
+    private static double roundedMillis(long nanos) {
         return Math.round(nanos / 1e5) / 10.0;
     }
 

@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers requests of the cluster page that no node can answer: whether a sale was lost, the messages of an election,
- * and the kill and the start of a node.
+ * Serves the demo controls of the cluster page, which the nodes cannot provide themselves: it reports lost sales,
+ * replays elections, and kills and starts nodes.
  *
  * <pre>
  * GET  sales             the figures of the steady client
@@ -61,12 +61,12 @@ final class DemoServer implements AutoCloseable {
         server.start();
     }
 
-    /** The value of the nodes' option {@code --demo-address}. */
+    /** Returns the value of the nodes' option {@code --demo-address}. */
     String address() {
         return "http://127.0.0.1:" + server.getAddress().getPort() + basePath;
     }
 
-    /** The HTTP addresses of the nodes, the value of their option {@code --demo-pages}. */
+    /** Returns the HTTP addresses of the nodes, the value of their option {@code --demo-pages}. */
     List<String> pages() {
         return pages;
     }
@@ -117,10 +117,10 @@ final class DemoServer implements AutoCloseable {
             sendText(exchange, 400, "say which node: node=3");
             return;
         }
-        boolean runs = nodes.runs(asked.get());
-        if (runs && command.equals("kill")) {
+        boolean isRunning = nodes.isRunning(asked.get());
+        if (isRunning && command.equals("kill")) {
             nodes.kill(asked.get());
-        } else if (!runs && command.equals("start")) {
+        } else if (!isRunning && command.equals("start")) {
             nodes.start(asked.get());
         }
         LiveServer.answer(exchange, 202, "application/json", "{\"accepted\":true}");

@@ -20,7 +20,7 @@ record ElectionReplay(NodeTraces traces) {
     /** The time shown after an election. The viewer shows a node as dead if it wrote nothing for two seconds. */
     private static final long AFTER_MILLIS = 2_500;
 
-    /** The longest election shown; of a longer one, only the end is shown. */
+    /** The maximum duration of an election to show. A longer one is cut off at the start. */
     private static final long CAMPAIGN_MILLIS = 1_000;
 
     /** The time after an election by which all nodes have written their traces. */
@@ -32,27 +32,27 @@ record ElectionReplay(NodeTraces traces) {
     /**
      * A message of an election.
      *
-     * @param sent and {@code arrived}: in milliseconds after the first message
+     * @param sent the send time; like {@code arrived}, in milliseconds after the first message
      */
     record Message(int from, int to, String type, double sent, double arrived) {}
 
-    /** The election that issued this token, as a page; empty if it is no longer in the traces. */
+    /** Returns the election that issued this token, as a page; empty if it is no longer in the traces. */
     Optional<String> page(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> shown = traces.around(electedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
-        if (shown.isEmpty()) {
+        Optional<TraceFile> trace = traces.around(electedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
+        if (trace.isEmpty()) {
             return Optional.empty();
         }
         try (ViewerPage page = new ViewerPage()) {
             StringWriter html = new StringWriter();
-            shown.get().write(page.lines());
-            page.write(shown.get().head().path("name").asText() + ": token " + token, html);
+            trace.get().write(page.lines());
+            page.write(trace.get().head().path("name").asText() + ": token " + token, html);
             return Optional.of(html.toString());
         }
     }
 
     /**
-     * The messages that elected the holder of this token, in the order of arrival and without heartbeats. They start
-     * when the first node lost its leader.
+     * Returns the messages that elected the holder of this token, in the order of arrival and without heartbeats. They
+     * start when the first node lost its leader.
      */
     List<Message> messages(long token) throws IOException, InterruptedException {
         Optional<TraceFile> trace = traces.around(electedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);

@@ -40,7 +40,8 @@ final class InteractiveDemo {
     /** Runs until the user quits or the input ends. Ctrl-C in any menu also ends it, because the servers get that signal too. */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
-        watch.await(seen -> (seen.coordinator().isPresent() && seen.allMayVote()) || !nodes.allRun(), START_TIMEOUT);
+        watch.await(
+                seen -> (seen.coordinator().isPresent() && seen.allMayVote()) || !nodes.areAllRunning(), START_TIMEOUT);
         if (watch.coordinator().isEmpty()) {
             throw new IOException(text("no-cluster", START_TIMEOUT.toSeconds()));
         }
@@ -103,7 +104,7 @@ final class InteractiveDemo {
             return;
         }
         int node = coordinator.getAsInt();
-        long running = nodes.ids().stream().filter(nodes::runs).count();
+        long running = nodes.ids().stream().filter(nodes::isRunning).count();
         terminal.show(text("killed", node, String.valueOf(nodes.pid(node))));
         nodes.kill(node);
         if ((running - 1) * 2 <= nodes.ids().size()) {
@@ -117,7 +118,7 @@ final class InteractiveDemo {
 
     private void restart(ClusterWatch watch) throws IOException, InterruptedException {
         List<Integer> stopped =
-                nodes.ids().stream().filter(id -> !nodes.runs(id)).toList();
+                nodes.ids().stream().filter(id -> !nodes.isRunning(id)).toList();
         if (stopped.isEmpty()) {
             terminal.show(text("all-running"));
             return;

@@ -9,21 +9,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Kills and restarts coordinators in a demonstration, in alternating rounds. In the first round the principal is
- * killed, a temporary coordinator takes over, and the principal returns. In the second, the temporary coordinator is
- * killed as well, when the principal is back but has not taken over yet.
+ * Kills and restarts coordinators during the demo, in two alternating kinds of rounds. In the first, the principal (the
+ * preferred leader) is killed, a temporary coordinator takes over, and the principal returns. In the second, the
+ * temporary coordinator is killed too, after the principal has restarted but before it has taken over.
  */
 final class KillScript {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final int MIN_ROUNDS = 2;
 
     /**
-     * The durations of a script.
+     * The timing of the script.
      *
-     * @param calm normal operation before each round
-     * @param absence from a takeover to the restart of the killed node
+     * @param calm the time of normal operation before each round
+     * @param absence the time from a failover to the restart of the killed node
      * @param round the maximum duration of a round; no round starts with less time left
-     * @param settling how long copies may differ after the last sale before that is a failure
+     * @param settling how long the nodes' data may differ after the last sale before the demo fails
      */
     record Pace(Duration calm, Duration absence, Duration round, Duration settling) {
         static final Pace USUAL = new Pace(
@@ -66,8 +66,8 @@ final class KillScript {
         for (int round = 0;
                 round < MIN_ROUNDS || end - System.nanoTime() > pace.round().toNanos();
                 round++) {
-            // if a node were still starting, the next kill would leave no majority, and measure that instead of a
-            // fail-over
+            // If a node were still starting, the next kill would leave no majority, and the demo would measure that
+            // outage instead of a failover.
             awaitState("all nodes following the principal", seen -> seen.allFollow(principal));
             watch.pollFor(pace.calm());
             runRound(round % 2 == 1);

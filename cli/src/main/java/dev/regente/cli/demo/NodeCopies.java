@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Reads the data of each single node, as a manager. */
+/** Reads each node's local copy of the sales, using a manager's session, so that the demo can compare the replicas. */
 class NodeCopies {
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
 
@@ -28,7 +28,7 @@ class NodeCopies {
         this.nodes = nodes;
     }
 
-    /** The amount of a sale in cents; empty if the node does not have the sale. */
+    /** Returns the amount of a sale in cents; empty if the node does not have the sale. */
     Optional<Long> cents(int node, UUID sale) throws IOException, InterruptedException {
         Optional<JsonNode> copy = read(node, "/api/sales/" + sale + "?stale=true");
         return copy.isEmpty() ? Optional.empty() : Optional.of(cents(copy.get().path("amount")));

@@ -51,7 +51,9 @@ record NodeTraces(List<Path> traces) {
         return Optional.of(TraceMerge.of(all));
     }
 
-    /** The time of the first line with this text, in milliseconds of the wall clock; negative if there is none. */
+    /**
+     * Returns the time of the first line with this text, in milliseconds of the wall clock; negative if there is none.
+     */
     private long firstTime(String text) throws IOException {
         long[] found = {-1};
         for (Path trace : traces) {

@@ -6,15 +6,15 @@ import java.util.List;
 
 /** The servers of a demonstration. */
 interface Nodes {
-    /** All ids in ascending order. */
+    /** Returns all ids in ascending order. */
     List<Integer> ids();
 
-    /** The HTTP address of a node, running or not. */
+    /** Returns the HTTP address of a node, running or not. */
     NodeAddress address(int id);
 
-    boolean runs(int id);
+    boolean isRunning(int id);
 
-    /** The process id of the node, or of its last process. */
+    /** Returns the process id of the node, or of its last process. */
     long pid(int id);
 
     /** Starts a stopped node with its existing data. */
@@ -23,11 +23,11 @@ interface Nodes {
     /** Kills a node, and returns when its process has ended. */
     void kill(int id);
 
-    default boolean allRun() {
-        return ids().stream().allMatch(this::runs);
+    default boolean areAllRunning() {
+        return ids().stream().allMatch(this::isRunning);
     }
 
-    /** The node with the highest rank, which coordinates if all are well. */
+    /** Returns the principal: the node with the highest id, which is the coordinator when all nodes are healthy. */
     default int principal() {
         return ids().get(ids().size() - 1);
     }

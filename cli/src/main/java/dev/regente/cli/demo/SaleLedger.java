@@ -23,12 +23,12 @@ final class SaleLedger {
         acknowledged.add(sale);
     }
 
-    /** A sale that was certainly not recorded. */
+    /** Adds a sale that was certainly not recorded. */
     synchronized void addRefused(UUID id, String why) {
         refused.add(id + ": " + why);
     }
 
-    /** A sale whose outcome was still unknown at the end. */
+    /** Adds a sale whose outcome was still unknown at the end. */
     synchronized void addUnresolved(UUID id) {
         unresolved.add(id);
     }

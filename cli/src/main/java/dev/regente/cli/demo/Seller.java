@@ -14,26 +14,28 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client that logs in once and sells until it is stopped. If the outcome of a sale is unknown, it repeats the sale
- * with the same id, for up to a minute.
+ * A simulated seller who records sales at a fixed rate until stopped. If the outcome of a sale is unknown, the sale is
+ * retried with the same id for up to a minute.
  *
  * @param client logged in as {@code cpf}
  * @param stop stops the client when it reaches zero
  */
 record Seller(
-        SalesClient client, String cpf, List<String> stores, Rhythm rhythm, SaleLedger ledger, CountDownLatch stop)
+        SalesClient client, String cpf, List<String> stores, Schedule schedule, SaleLedger ledger, CountDownLatch stop)
         implements Runnable {
     private static final Duration RETRY_TIME = Duration.ofSeconds(60);
 
     /**
-     * The schedule of a client. Clients that waited for the same coordinator return to their own schedules: selling all
-     * at once, they would cause pauses of their own between their sales.
+     * When a seller records sales. After a failover, each seller returns to its own offset. Otherwise all would sell at
+     * the same moment, and the pauses between these bursts would look like outages.
      *
-     * @param offset before the first sale
-     * @param pace from the start of one sale to the start of the next
+     * @param offset the delay before the first sale
+     * @param pace the interval between the starts of two sales
      */
-    record Rhythm(Duration offset, Duration pace) {
-        /** The time of the next sale after one that was due at {@code dueNanos}; skips those that were missed. */
+    record Schedule(Duration offset, Duration pace) {
+        /**
+         * Returns the time of the next sale after one that was due at {@code dueNanos}; skips those that were missed.
+         */
         long next(long dueNanos, long nowNanos) {
             long missed = Math.max(0, (nowNanos - dueNanos) / pace.toNanos());
             return dueNanos + (missed + 1) * pace.toNanos();
@@ -43,10 +45,10 @@ record Seller(
     @Override
     public void run() {
         try {
-            long next = System.nanoTime() + rhythm.offset().toNanos();
+            long next = System.nanoTime() + schedule.offset().toNanos();
             while (!stop.await(Math.max(0, next - System.nanoTime()), TimeUnit.NANOSECONDS)) {
                 sell();
-                next = rhythm.next(next, System.nanoTime());
+                next = schedule.next(next, System.nanoTime());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -31,7 +31,10 @@ final class ServerNodes implements Nodes {
         processes = servers.processes().listener(this::restartOnRequest);
     }
 
-    /** Returns free ports: one of each node for HTTP, from {@code first} on if given, then one of each for peers. */
+    /**
+     * Returns two free ports per node: first all HTTP ports, counting up from {@code first} if it is given, then all
+     * election ports.
+     */
     static List<Integer> ports(int size, OptionalInt first) throws IOException {
         Set<Integer> ports = new LinkedHashSet<>();
         for (int i = 0; first.isPresent() && i < size; i++) {
@@ -56,7 +59,7 @@ final class ServerNodes implements Nodes {
 
     private void restartOnRequest(int from, String line) {
         Matcher request = RESTART.matcher(line);
-        if (request.matches() && !runs(Integer.parseInt(request.group(1)))) {
+        if (request.matches() && !isRunning(Integer.parseInt(request.group(1)))) {
             try {
                 start(Integer.parseInt(request.group(1)));
             } catch (IOException e) {
@@ -80,7 +83,7 @@ final class ServerNodes implements Nodes {
     }
 
     @Override
-    public boolean runs(int id) {
+    public boolean isRunning(int id) {
         return processes.runs(id);
     }
 

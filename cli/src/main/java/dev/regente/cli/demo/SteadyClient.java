@@ -8,7 +8,7 @@ import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SalesQuery;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -33,17 +33,17 @@ final class SteadyClient implements AutoCloseable {
      * The results so far.
      *
      * @param acknowledged the number of acknowledged sales
-     * @param count the last check; null before the first one
+     * @param count the result of the last check; null before the first one
      * @param waits how long the first answer of each new coordinator took, the oldest first
      */
     record Figures(boolean sells, long acknowledged, Count count, List<Wait> waits) {}
 
     /**
-     * The sales of the coordinator, compared with the acknowledged ones.
+     * The result of comparing the coordinator's sales with the acknowledged ones.
      *
      * @param of the number of acknowledged sales
      * @param lost how many of them are missing
-     * @param doubled how many the coordinator has in addition
+     * @param doubled how many sales the coordinator has beyond the acknowledged ones
      */
     record Count(long atMillis, long of, long lost, long doubled) {}
 
@@ -110,7 +110,7 @@ final class SteadyClient implements AutoCloseable {
             }
             boolean changed = (sells || pending != null) && sellOne();
             if (changed || System.nanoTime() - checkedNanos > CHECK_NANOS) {
-                check();
+                verifyTotals();
                 checkedNanos = System.nanoTime();
             }
         } catch (SalesException e) {
@@ -134,7 +134,11 @@ final class SteadyClient implements AutoCloseable {
         seller = client;
     }
 
-    /** @return whether a different node answered than last time */
+    /**
+     * Records the pending sale, or a new one.
+     *
+     * @return whether a different node answered than last time
+     */
     private boolean sellOne() throws SalesException {
         if (pending == null) {
             ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -162,17 +166,17 @@ final class SteadyClient implements AutoCloseable {
         return changed;
     }
 
-    private void check() throws SalesException {
+    private void verifyTotals() throws SalesException {
         JsonNode total = manager.report(new ReportQuery(ReportQuery.Kind.SELLER, CPF, null, null, null, null));
-        long had = total.path("count").asLong();
+        long recordedCount = total.path("count").asLong();
         long sum = cents(total.path("total").asText());
-        if (had != acknowledged || sum != acknowledgedCents) {
+        if (recordedCount != acknowledged || sum != acknowledgedCents) {
             // adds the sales that a manager has voided: they are not lost
             SalesQuery query = new SalesQuery(null, null, CPF, null, null, true, PAGE_SIZE, null);
             while (query != null) {
                 JsonNode page = manager.sales(query);
                 for (JsonNode sale : page.path("sales")) {
-                    had++;
+                    recordedCount++;
                     sum += cents(sale.path("amount").asText());
                 }
                 query = page.path("next").isTextual()
@@ -181,12 +185,12 @@ final class SteadyClient implements AutoCloseable {
             }
         }
         // the count is right and the sum is wrong: one sale is missing and another is doubled
-        long swapped = had == acknowledged && sum != acknowledgedCents ? 1 : 0;
+        long swapped = recordedCount == acknowledged && sum != acknowledgedCents ? 1 : 0;
         Count now = new Count(
                 System.currentTimeMillis(),
                 acknowledged,
-                Math.max(swapped, acknowledged - had),
-                Math.max(swapped, had - acknowledged));
+                Math.max(swapped, acknowledged - recordedCount),
+                Math.max(swapped, recordedCount - acknowledged));
         synchronized (this) {
             count = now;
         }

@@ -16,9 +16,9 @@ record Timing(List<Answer> answers) {
     record Answer(long atNanos, String node) {}
 
     /**
-     * The longest gap between acknowledgements caused by an event at this time. It starts with the last acknowledgement
-     * before the event, or with one within a second after it: answers that were in transit when a process died still
-     * arrive. Negative if there was no acknowledgement before or none after.
+     * Returns the longest gap between acknowledgements caused by an event at this time. It starts with the last
+     * acknowledgement before the event, or with one within a second after it: answers that were in transit when a
+     * process died still arrive. Negative if there was no acknowledgement before or none after.
      */
     long gapAfter(long atNanos) {
         return longestGap(atNanos, atNanos + SECOND);
@@ -44,15 +44,15 @@ record Timing(List<Answer> answers) {
         return longest;
     }
 
-    /** The time between an acknowledgement and the previous one. */
+    /** Returns the time between an acknowledgement and the previous one. */
     private long gapBefore(int i) {
         return answers.get(i).atNanos() - answers.get(i - 1).atNanos();
     }
 
     /**
-     * The time from the last acknowledgement of one coordinator to the first one of the next, for a change within a
-     * second of this time: the part of a gap that has no other cause. If there are several changes, the longest;
-     * negative if there is none.
+     * Returns the time from one coordinator's last acknowledgement to the next coordinator's first, for a change of
+     * coordinator within a second of the given time. Unlike {@link #gapAfter}, it excludes unrelated pauses. Returns
+     * the longest such time if there are several changes, and a negative value if there is none.
      */
     long changeNear(long nearNanos) {
         long longest = -1;
@@ -68,11 +68,11 @@ record Timing(List<Answer> answers) {
     }
 
     /**
-     * The longest gap in each undisturbed period of two seconds, to compare with the gaps at failures.
+     * Returns the longest gap in each undisturbed period of two seconds, to compare with the gaps at failures.
      *
      * @param happened times of events; two seconds before and after each count as disturbed
      */
-    List<Long> calmGaps(long[] happened) {
+    List<Long> baselineGaps(long[] happened) {
         List<Long> found = new ArrayList<>();
         long first = answers.stream().mapToLong(Answer::atNanos).min().orElse(0);
         long last = answers.stream().mapToLong(Answer::atNanos).max().orElse(0);

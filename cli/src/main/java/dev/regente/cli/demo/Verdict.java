@@ -11,8 +11,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * The final check: every node has every acknowledged sale exactly once, with its amount. A missing sale is found by its
- * id; a doubled one only in the totals, which must have grown by exactly the acknowledged sales.
+ * The result of the demo's final check that every node has every acknowledged sale exactly once, with the right amount.
+ * A missing sale is found by its id. A duplicate shows only in the totals, which must have grown by exactly the
+ * acknowledged sales.
  *
  * @param lost the number of sales that are missing on some node
  * @param doubled the largest number of additional sales on any node
@@ -21,7 +22,11 @@ import java.util.UUID;
 record Verdict(int lost, long doubled, List<String> faults) {
     private static final int MAX_FAULTS = 20;
 
-    /** @param before the totals of each seller before the first sale, equal on all nodes */
+    /**
+     * Checks every node against the ledger.
+     *
+     * @param before the totals of each seller before the first sale, equal on all nodes
+     */
     static Verdict of(SaleLedger ledger, Map<String, NodeCopies.Totals> before, List<Integer> nodes, NodeCopies copies)
             throws InterruptedException {
         List<String> faults = new ArrayList<>();
@@ -70,7 +75,9 @@ record Verdict(int lost, long doubled, List<String> faults) {
         return cents.isPresent();
     }
 
-    /** The number of additional sales of a seller on a node. Missing sales are reported, but not counted here. */
+    /**
+     * Returns the number of additional sales of a seller on a node. Missing sales are reported, but not counted here.
+     */
     private static long checkTotals(
             int node, String cpf, NodeCopies.Totals want, NodeCopies copies, List<String> faults)
             throws IOException, InterruptedException {

@@ -45,11 +45,11 @@ class DemoServerIT {
                     "sales", () -> figures(server).path("acknowledged").asInt() > 2);
 
             assertThat(send(server, "POST", "kill?node=3", "").statusCode()).isEqualTo(202);
-            assertThat(cluster.runs(3)).isFalse();
+            assertThat(cluster.isRunning(3)).isFalse();
             RealCluster.await(
                     "the next coordinator", () -> figures(server).path("waits").size() == 1);
             assertThat(send(server, "POST", "start?node=3", "").statusCode()).isEqualTo(202);
-            assertThat(cluster.runs(3)).isTrue();
+            assertThat(cluster.isRunning(3)).isTrue();
             RealCluster.await(
                     "the first one again", () -> figures(server).path("waits").size() == 2);
 

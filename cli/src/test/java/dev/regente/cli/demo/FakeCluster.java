@@ -63,7 +63,7 @@ final class FakeCluster implements Nodes, AutoCloseable {
     }
 
     @Override
-    public synchronized boolean runs(int id) {
+    public synchronized boolean isRunning(int id) {
         return servers.containsKey(id);
     }
 

@@ -74,7 +74,7 @@ class InteractiveDemoIT {
             assertThat(cluster.ids())
                     .filteredOn(id -> terminal.shown.indexOf(cluster.address(id) + "/") >= 0)
                     .singleElement()
-                    .matches(cluster::runs);
+                    .matches(cluster::isRunning);
         }
     }
 

@@ -78,19 +78,19 @@ class TimingTest {
             acknowledged[i] = i * 10L + (i >= 1_000 ? 200 : 0);
         }
         Timing timing = timing(acknowledged);
-        assertThat(timing.calmGaps(new long[] {10_000_000_000L}))
+        assertThat(timing.baselineGaps(new long[] {10_000_000_000L}))
                 .hasSizeGreaterThan(4)
                 .containsOnly(10_000_000L);
-        assertThat(timing.calmGaps(new long[0])).contains(210_000_000L);
-        assertThat(timing().calmGaps(new long[0])).isEmpty();
+        assertThat(timing.baselineGaps(new long[0])).contains(210_000_000L);
+        assertThat(timing().baselineGaps(new long[0])).isEmpty();
     }
 
     @Test
     void clientKeepsItsRhythmDespiteSlowSales() {
-        Seller.Rhythm rhythm = new Seller.Rhythm(Duration.ofNanos(3), Duration.ofNanos(40));
-        assertThat(rhythm.next(103, 110)).isEqualTo(143);
-        assertThat(rhythm.next(103, 142)).isEqualTo(143);
-        assertThat(rhythm.next(103, 143)).isEqualTo(183);
-        assertThat(rhythm.next(103, 300)).isEqualTo(303);
+        Seller.Schedule schedule = new Seller.Schedule(Duration.ofNanos(3), Duration.ofNanos(40));
+        assertThat(schedule.next(103, 110)).isEqualTo(143);
+        assertThat(schedule.next(103, 142)).isEqualTo(143);
+        assertThat(schedule.next(103, 143)).isEqualTo(183);
+        assertThat(schedule.next(103, 300)).isEqualTo(303);
     }
 }

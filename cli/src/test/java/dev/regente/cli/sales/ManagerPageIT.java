@@ -7,8 +7,8 @@ import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.SaleBatch;
-import dev.regente.sales.file.SaleDetails;
-import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.model.SaleRow;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -451,8 +451,8 @@ class ManagerPageIT extends PagesFixture {
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
-    private static SalesFile.Row anySale(int line) {
+    private static SaleRow anySale(int line) {
         String id = UUID.randomUUID().toString();
-        return new SalesFile.Row(line, id, "martins-1", "1.00", null, "45678901234", null, null, "", SaleDetails.NONE);
+        return new SaleRow(line, id, "martins-1", "1.00", null, "45678901234", null, null, "", SaleDetails.NONE);
     }
 }

@@ -15,7 +15,10 @@ import dev.regente.sales.client.view.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-/** {@code regente sales}: commands for scripts and, without a command, a menu for people. */
+/**
+ * The {@code regente sales} command. Its subcommands are meant for scripts; without a subcommand it opens an
+ * interactive menu.
+ */
 @Command(
         name = "sales",
         description = "The sales client. Without a command: a menu.",
@@ -53,7 +56,11 @@ public final class SalesCommand extends SalesAction {
         this(null);
     }
 
-    /** @param terminal for the menu and the password prompt; null for the terminal of this program */
+    /**
+     * Creates the command for the given terminal.
+     *
+     * @param terminal for the menu and the password prompt; null for the terminal of this program
+     */
     public SalesCommand(Terminal terminal) {
         options = new SalesOptions(terminal);
     }

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.client.view.ImportView;
 import dev.regente.sales.client.view.Texts;
-import dev.regente.sales.file.Catalog;
-import dev.regente.sales.file.Place;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.SaleVisitor;
 import dev.regente.sales.table.UnusableFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +51,8 @@ class ImportViewTest {
         Path file = Files.writeString(directory.resolve("sales.csv"), text.replace('/', '\n'));
         ImportView view = new ImportView(new Texts(Locale.ENGLISH));
 
-        assertThatThrownBy(() -> SalesFile.open(file, SalesFile.Hints.NONE, KNOWN)
-                        .<SalesFile.Visitor<RuntimeException>>check(() -> row -> {}))
+        assertThatThrownBy(() -> SalesFile.open(file, ImportOptions.NONE, KNOWN)
+                        .<SaleVisitor<RuntimeException>>check(() -> row -> {}))
                 .isInstanceOfSatisfying(
                         UnusableFile.class, e -> assertThat(view.unusable(e)).contains(message));
     }

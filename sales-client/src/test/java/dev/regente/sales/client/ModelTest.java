@@ -8,7 +8,7 @@ import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.model.SessionFile;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributeView;

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -467,10 +470,10 @@ class SalesCommandIT {
                                 + " the file again with --again, which leaves out what is there already");
     }
 
-    private static List<SalesFile.Row> rows(Path path) throws Exception {
-        List<SalesFile.Row> rows = new ArrayList<>();
-        SalesFile file = SalesFile.open(path, SalesFile.Hints.NONE, Catalog.acceptingAll());
-        file.<SalesFile.Visitor<RuntimeException>>check(() -> row -> {});
+    private static List<SaleRow> rows(Path path) throws Exception {
+        List<SaleRow> rows = new ArrayList<>();
+        SalesFile file = SalesFile.open(path, ImportOptions.NONE, Catalog.acceptingAll());
+        file.<SaleVisitor<RuntimeException>>check(() -> row -> {});
         file.<RuntimeException>read(rows::add);
         return rows;
     }
@@ -1144,7 +1147,7 @@ class SalesCommandIT {
         assertThat(Files.readAllLines(file))
                 .element(1)
                 .isEqualTo("a,2023-01-31,s1,1,1.00,'=1+1,''=x;'-2 " + family + ",no");
-        SalesFile.Row row = rows(file).get(0);
+        SaleRow row = rows(file).get(0);
         assertThat(row.product()).isEqualTo("=1+1");
         assertThat(row.note()).isEqualTo("'=x;-2 " + family);
     }

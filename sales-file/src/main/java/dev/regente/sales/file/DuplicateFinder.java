@@ -1,5 +1,9 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.id.SuppliedIds;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.text.HashedTextList;
 import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.UnusableFile;
 import java.time.LocalDate;
@@ -10,26 +14,27 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds the sales of a file that the servers have already: the same sales by their ids, and similar ones, with equal day, store, seller
- * and amount, which come from a file with another order or format.
+ * Finds the sales of a file that the servers have already recorded. A sale is the <em>same</em> if its id matches. It
+ * is <em>similar</em> if only its date, store, seller and amount match, as happens when a file is exported again in
+ * another order or format.
  */
 public final class DuplicateFinder {
-    /** The result for one line. */
-    private enum Finding {
+    /** How a line of the file relates to the recorded sales. */
+    private enum Match {
         /** The servers have no such sale. */
         NEW,
         /** The servers have this sale, from an earlier import of the same file. */
         SAME,
         /** The servers have another sale that looks the same. */
-        ALIKE,
+        SIMILAR,
         /** This sale was recorded and then voided. */
         VOIDED
     }
 
     private final LocalDate today;
     private final boolean manager;
-    private final HashedTexts contents = new HashedTexts();
-    private final HashedTexts ids = new HashedTexts();
+    private final HashedTextList contents = new HashedTextList();
+    private final HashedTextList ids = new HashedTextList();
     private final Cache<LocalDate> days = new Cache<>(LocalDate::parse);
     private final BitSet recorded = new BitSet();
     private final BitSet voided = new BitSet();
@@ -37,16 +42,22 @@ public final class DuplicateFinder {
     /** Sales recorded without payment and customer, because the first release did not import these fields. */
     private final BitSet withoutDetails = new BitSet();
 
-    /** The number of similar recorded sales not yet matched to a line, by the first index of their content in {@link #contents}. */
+    /**
+     * For each content, the number of similar recorded sales that no line has matched yet. The index is that of the
+     * content's first occurrence in {@link #contents}.
+     */
     private int[] similar;
 
     /** Whether the servers have any sale of these stores and days. Until then, the lists of hashes are neither complete nor sorted. */
-    private boolean hasRecorded;
+    private boolean serverHasSales;
 
     /** Whether this file was imported before. */
-    private boolean imported;
-    /** A recorded sale's id that the file has, too, and that another till may have given. */
-    private String usedId;
+    private boolean wasImported;
+    /**
+     * An id that occurs both in the file and on the servers, and may be a receipt number of another till; null if there
+     * is none.
+     */
+    private String conflictingId;
 
     private int sameCount;
     private int similarCount;
@@ -59,7 +70,7 @@ public final class DuplicateFinder {
     }
 
     /** Adds a sale of the file and returns its date. */
-    LocalDate add(SalesFile.Row row) {
+    LocalDate add(SaleRow row) {
         contents.add(content(row));
         if (row.id() != null) {
             ids.add(row.id());
@@ -67,7 +78,7 @@ public final class DuplicateFinder {
         return row.date() == null ? today : days.apply(row.date());
     }
 
-    private String content(SalesFile.Row row) {
+    private String content(SaleRow row) {
         String day = row.date() == null ? today.toString() : row.date();
         return content(day, row.store(), row.seller(), row.amount());
     }
@@ -81,25 +92,25 @@ public final class DuplicateFinder {
      * Compares the file with the recorded sales of the same stores and days.
      *
      * @param name the file name to show to users
-     * @param sameIds whether an id in the file always means the same sale, even if that came from another file
-     * @throws UnusableFile if {@code sameIds} is false and the ids belong to sales from elsewhere
+     * @param idsAreGlobal whether an id in the file always means the same sale, even if that came from another file
+     * @throws UnusableFile if {@code idsAreGlobal} is false and the ids belong to sales from elsewhere
      */
     public <E extends Exception> void compare(
             RecordedSales<E> recordedSales,
             SalesFile file,
             String name,
             Map<String, FileSummary.Sum> stores,
-            boolean sameIds)
+            boolean idsAreGlobal)
             throws E, UnusableFile {
-        imported = file.chooseIds(recordedSales, name);
+        wasImported = file.chooseIds(recordedSales, name);
         similar = new int[contents.size()];
         int[] sameCounts = new int[contents.size()];
         int[] voidedCounts = new int[contents.size()];
         for (Map.Entry<String, FileSummary.Sum> store : stores.entrySet()) {
             FileSummary.Sum sum = store.getValue();
             recordedSales.forEach(store.getKey(), sum.from(), sum.to(), sale -> {
-                if (!hasRecorded) {
-                    hasRecorded = true;
+                if (!serverHasSales) {
+                    serverHasSales = true;
                     file.forEachId(ids::add);
                     ids.sort();
                     contents.sort();
@@ -107,18 +118,18 @@ public final class DuplicateFinder {
                 count(sale, sameCounts, voidedCounts);
             });
         }
-        if (!imported && !sameIds) {
-            file.checkIds(recordedSales, usedId);
+        if (!wasImported && !idsAreGlobal) {
+            file.checkIds(recordedSales, conflictingId);
         }
-        for (int place = 0; place < similar.length; place++) {
-            if (imported && sameCounts[place] > 1) {
-                changedCount += Math.max(0, sameCounts[place] - contents.count(place));
+        for (int index = 0; index < similar.length; index++) {
+            if (wasImported && sameCounts[index] > 1) {
+                changedCount += Math.max(0, sameCounts[index] - contents.count(index));
             }
-            if (similar[place] + voidedCounts[place] > 0) {
-                int left = Math.max(0, contents.count(place) - sameCounts[place]);
-                similar[place] = Math.min(similar[place], left);
-                similarCount += similar[place];
-                voidedCount += Math.min(voidedCounts[place], left - similar[place]);
+            if (similar[index] + voidedCounts[index] > 0) {
+                int unmatched = Math.max(0, contents.count(index) - sameCounts[index]);
+                similar[index] = Math.min(similar[index], unmatched);
+                similarCount += similar[index];
+                voidedCount += Math.min(voidedCounts[index], unmatched - similar[index]);
             }
         }
     }
@@ -130,19 +141,19 @@ public final class DuplicateFinder {
             if (id >= 0 && content >= 0) {
                 voided.set(id);
                 voidedCounts[content]++;
-            } else if (id >= 0 && FileIdentity.isGenerated(sale.id())) {
-                // the same line, read with other answers
+            } else if (id >= 0 && SaleIdGenerator.isGenerated(sale.id())) {
+                // An earlier import recorded this line with different options.
                 voided.set(id);
                 voidedCount++;
             }
         } else if (id >= 0) {
             recorded.set(id);
-            usedId = OwnIds.isCounter(sale.id()) ? sale.id() : usedId;
+            conflictingId = SuppliedIds.mayBeReceiptNumber(sale.id()) ? sale.id() : conflictingId;
             withoutDetails.set(id, !sale.hasDetails());
             sameCount++;
             if (content >= 0) {
                 sameCounts[content]++;
-            } else if (imported) {
+            } else if (wasImported) {
                 changedCount++;
             }
         } else if (content >= 0) {
@@ -159,42 +170,41 @@ public final class DuplicateFinder {
      * Returns the sale to record for a line, or nothing if it is there already. Each recorded sale matches only one line, so call this once
      * for each line, in order.
      *
-     * @param alsoAlike whether to record sales that look like others
+     * @param includeSimilar whether to record sales that look like others
      */
-    public Optional<SalesFile.Row> toRecord(SalesFile.Row row, boolean alsoAlike) {
-        if (!hasRecorded) {
+    public Optional<SaleRow> toRecord(SaleRow row, boolean includeSimilar) {
+        if (!serverHasSales) {
             return Optional.of(row);
         }
-        Finding finding = find(row);
+        Match match = classify(row);
         // a generated id depends on the content; for an id from another file, the server compares the content
-        boolean recordedBefore = finding == Finding.SAME && (imported || FileIdentity.isGenerated(row.id()));
-        if (recordedBefore || (finding == Finding.ALIKE && !alsoAlike)) {
+        boolean recordedBefore = match == Match.SAME && (wasImported || SaleIdGenerator.isGenerated(row.id()));
+        if (recordedBefore || (match == Match.SIMILAR && !includeSimilar)) {
             return Optional.empty();
         }
-        // a voided sale stays voided: this one is recorded with a new id
-        SalesFile.Row one =
-                finding == Finding.VOIDED ? row.withId(UUID.randomUUID().toString()) : row;
+        // A voided sale stays voided, so the line is recorded under a new id.
+        SaleRow one = match == Match.VOIDED ? row.withId(UUID.randomUUID().toString()) : row;
         int id = ids.indexOf(row.id());
         return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutDetails() : one);
     }
 
-    /** Whether the servers have a sale with the id of this row. */
-    public boolean isRecorded(SalesFile.Row row) {
-        int id = hasRecorded ? ids.indexOf(row.id()) : -1;
+    /** Returns whether the servers have a sale with the id of this row. */
+    public boolean isRecorded(SaleRow row) {
+        int id = serverHasSales ? ids.indexOf(row.id()) : -1;
         return id >= 0 && recorded.get(id);
     }
 
-    private Finding find(SalesFile.Row row) {
+    private Match classify(SaleRow row) {
         if (isRecorded(row)) {
-            return Finding.SAME;
+            return Match.SAME;
         }
         int id = ids.indexOf(row.id());
         int content = contents.indexOf(content(row));
         if (content >= 0 && similar[content] > 0) {
             similar[content]--;
-            return Finding.ALIKE;
+            return Match.SIMILAR;
         }
-        return id >= 0 && voided.get(id) ? Finding.VOIDED : Finding.NEW;
+        return id >= 0 && voided.get(id) ? Match.VOIDED : Match.NEW;
     }
 
     /** Returns the number of recorded sales with an id of this file. */
@@ -202,7 +212,9 @@ public final class DuplicateFinder {
         return sameCount;
     }
 
-    /** Returns the number of sales that an earlier import of this file recorded, and that it now gives with other content or not at all. */
+    /**
+     * Returns the number of sales from an earlier import of this file that the current options would change or omit.
+     */
     public int changedCount() {
         return changedCount;
     }

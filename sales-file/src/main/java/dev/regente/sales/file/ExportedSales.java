@@ -1,5 +1,9 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.text.CsvLine;
 import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
@@ -17,20 +21,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads a CSV file as the client or the server exports it for programs. It guesses nothing, unlike {@link SalesFile}: each line is one
- * sale with the id that the servers gave it, and any other file is refused.
+ * Reads a CSV file in the machine-readable export format of the client and the server. Unlike {@link SalesFile}, it
+ * detects nothing: each line is one sale with its recorded id, and a file in any other format is rejected.
  */
 public final class ExportedSales implements Closeable {
     private static final List<String> REQUIRED = List.of("id", "date", "store", "seller", "amount", "voided");
     private static final Pattern FIELD = Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(,|\\z)");
 
-    /** Several times the longest line of an export. */
+    /** The maximum line length in characters, which is several times that of any exported line. */
     private static final int MAX_LINE = 8192;
 
     /** One line of the file. */
-    public record Entry(SalesFile.Row sale, boolean voided) {}
+    public record Entry(SaleRow sale, boolean voided) {}
 
-    /** Thrown for a line that no export contains. */
+    /** Thrown if a line is not in the export format. */
     public static final class NotAnExport extends IOException {
         private final int line;
 
@@ -106,11 +110,11 @@ public final class ExportedSales implements Closeable {
         }
         require(cells.keySet().containsAll(REQUIRED));
         String amount = cells.get("amount");
-        require(FileIdentity.OWN_ID.matcher(cells.get("id")).matches()
+        require(SaleIdGenerator.VALID_ID.matcher(cells.get("id")).matches()
                 && amount.matches("-?[0-9]+\\.[0-9]{2}")
                 && cells.get("voided").matches("yes|no")
                 && isDate(cells.get("date")));
-        SalesFile.Row sale = new SalesFile.Row(
+        SaleRow sale = new SaleRow(
                 line,
                 cells.get("id"),
                 cells.get("store"),

@@ -1,5 +1,10 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.parse.EntryClassifier;
+import dev.regente.sales.file.parse.SaleParser;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -9,13 +14,13 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /** Summarizes a file before its sales are recorded: sales by store, invalid lines, and the data that {@link DuplicateFinder} needs. */
-public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
+public final class FileSummary implements SaleVisitor<RuntimeException> {
     /** The maximum number of bad lines to keep; the others are only counted. */
     private static final int MAX_BAD_LINES = 10_000;
 
     private static final int MAX_NOTES = 20;
 
-    /** Information on how the file was read: the key of a message, and its arguments. */
+    /** A remark for the user about how the file was read: a message key and its arguments. */
     public record Note(String word, List<Object> arguments) {}
 
     /** The number, total and period of the sales of one store, or of all. */
@@ -50,7 +55,7 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
     }
 
     @Override
-    public void sale(SalesFile.Row row) {
+    public void sale(SaleRow row) {
         progress.accept(1);
         LocalDate day = duplicates.add(row);
         BigDecimal amount = new BigDecimal(row.amount());
@@ -66,14 +71,14 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
     @Override
     public void bad(BadLine line) {
         progress.accept(1);
-        if (line.reason().equals(EntryKinds.FREE)) {
-            return; // a note names it
+        if (line.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
+            return; // reported as a note instead
         }
-        if (line.reason().equals(EntryKinds.VOIDED)) {
+        if (line.reason().equals(EntryClassifier.VOIDED)) {
             voidedCount++;
             return;
         }
-        if (line.reason().equals(EntryKinds.SKIPPED)) {
+        if (line.reason().equals(EntryClassifier.SKIPPED)) {
             skippedCount++;
             return;
         }
@@ -94,7 +99,7 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
         return all;
     }
 
-    /** Returns the returns, which are also part of {@link #all}; their total is negative. */
+    /** Returns the summary of returned goods. They are included in {@link #all}, and their total is negative. */
     public Sum returns() {
         return returns;
     }

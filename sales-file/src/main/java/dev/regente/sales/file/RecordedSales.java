@@ -6,7 +6,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The sales that the servers have, as far as the user may see them.
+ * Read access to the sales recorded on the servers, limited to those that the user may see.
  *
  * @param <E> thrown when they cannot be read
  */
@@ -21,7 +21,7 @@ public interface RecordedSales<E extends Exception> {
     record Recorded(
             String id, String date, String store, String seller, String amount, boolean voided, boolean hasDetails) {}
 
-    /** Whether there is a sale with this id, perhaps of another seller. */
+    /** Returns whether there is a sale with this id, perhaps of another seller. */
     boolean hasSale(String id) throws E;
 
     /** Returns the file name of an import; an empty text if the user may not see it. */

@@ -1,5 +1,7 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.model.SaleRow;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -9,7 +11,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 /** Sales of a file that are sent together: the servers record all of them or none. */
-public record SaleBatch(List<SalesFile.Row> rows) {
+public record SaleBatch(List<SaleRow> rows) {
     /** The sales in a full batch: below the server's limit, and few enough to keep a progress bar moving. */
     public static final int SIZE = 500;
 
@@ -19,7 +21,7 @@ public record SaleBatch(List<SalesFile.Row> rows) {
      */
     public UUID id() {
         StringBuilder content = new StringBuilder();
-        for (SalesFile.Row row : rows) {
+        for (SaleRow row : rows) {
             for (String field : Arrays.asList(
                     row.id(), row.store(), row.amount(), row.date(), row.seller(), row.product(), row.note())) {
                 content.append(Objects.requireNonNullElse(field, "")).append('\n');
@@ -46,7 +48,7 @@ public record SaleBatch(List<SalesFile.Row> rows) {
         return rows.stream().map(SaleBatch::fields).toList();
     }
 
-    private static Map<String, Object> fields(SalesFile.Row row) {
+    private static Map<String, Object> fields(SaleRow row) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", row.id());
         fields.put("store", row.store());

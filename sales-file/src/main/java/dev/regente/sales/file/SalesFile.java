@@ -1,25 +1,31 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.id.SuppliedIds;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ColumnBreakdown;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.parse.FileFormat;
+import dev.regente.sales.file.parse.FormatDetector;
+import dev.regente.sales.file.question.AmbiguityDetector;
+import dev.regente.sales.file.question.OptionPreview;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Days;
-import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
 import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -34,162 +40,59 @@ import java.util.function.Supplier;
  * again (line breaks, quotes, a byte-order mark, the format of a date or an amount) do not change the ids.
  */
 public final class SalesFile {
-    /** The reason of an {@link UnusableFile} that the user can resolve with {@link Hints#order}. */
-    public static final String DAYS_UNCLEAR = "file-days-unclear";
+    /** The reason of an {@link UnusableFile} that the user can resolve with {@link ImportOptions#order}. */
+    public static final String DAYS_UNCLEAR = FormatDetector.DAYS_UNCLEAR;
 
-    /** The reason of an {@link UnusableFile} with an id that several lines have: {@link Hints#ignoring} the column resolves it. */
+    /**
+     * The reason of an {@link UnusableFile} in which several lines have the same id. {@link ImportOptions#ignoring} the
+     * id column resolves it.
+     */
     public static final String IDS_REPEATED = "file-ids-repeated";
 
     /** The reason of an {@link UnusableFile} whose ids belong to sales of another file. They may be the same sales or others. */
     public static final String IDS_USED = "file-ids-used";
 
-    /** The reason of an {@link UnusableFile} with {@link Doubt}s, which {@link Hints#answers} settle. */
-    public static final String IN_DOUBT = "file-doubt";
+    /**
+     * The reason of an {@link UnusableFile} with open {@link ImportQuestion}s. {@link ImportOptions#answers} resolves
+     * it.
+     */
+    public static final String NEEDS_ANSWERS = "file-doubt";
 
     /** The reason of an {@link UnusableFile} whose sum is not the one that the user expects. */
-    public static final String OTHER_TOTAL = "file-total";
+    public static final String TOTAL_MISMATCH = "file-total";
 
-    /** The lines from which to guess the formats, so that one reading of a long file usually confirms them. */
+    /**
+     * The number of lines sampled to guess the format, so that a long file usually has to be read only once to confirm
+     * it.
+     */
     private static final int SAMPLE_LINES = 200;
 
-    /** How often to read a file to detect its formats; two or three times are enough for all known files. */
+    /** The maximum number of passes for detecting the format. Two or three are enough for all known files. */
     private static final int MAX_ATTEMPTS = 10;
 
     private static final int MAX_UNUSED = 12;
 
     private final TableFile file;
-    private final Hints hints;
+    private final ImportOptions options;
     private final Catalog catalog;
     private FileFormat format = FileFormat.DEFAULT;
-    private final AnswerTrials trials;
-    private Survey survey;
-    private OwnIds ownIds;
-    private List<Doubt> doubts = List.of();
-    private List<Breakdown> breakdowns = List.of();
+    private final OptionPreview preview;
+    private AmbiguityDetector ambiguityDetector;
+    private SuppliedIds suppliedIds;
+    private List<ImportQuestion> questions = List.of();
+    private List<ColumnBreakdown> breakdowns = List.of();
 
-    /** The readings of the headings that may give the ids, and what each found; empty until the file has been checked. */
-    private List<FileIdentity> identities = List.of();
+    /** One id generator for each interpretation of the headings; empty until the file has been checked. */
+    private List<SaleIdGenerator> idGenerators = List.of();
 
-    private FileIdentity identity;
-    /** The digest that gives the ids of the sales. */
+    private SaleIdGenerator idGenerator;
+    /** The digest from which the sale ids are generated. */
     private String digest;
 
-    /** The sales by the values of a column that has few, and no known meaning. */
-    public record Breakdown(String column, List<Doubt.Choice> values) {}
-
-    /**
-     * A sale and its line number, counted from one. Null stands for a value that is not given.
-     *
-     * @param id the id from the file, or a generated one
-     * @param date in ISO format, or null for the current date of the server
-     * @param seller the seller, or null for the importing user
-     * @param text the line as it is in the file
-     * @param details what few sales have
-     */
-    public record Row(
-            int line,
-            String id,
-            String store,
-            String amount,
-            String date,
-            String seller,
-            String product,
-            String note,
-            String text,
-            SaleDetails details) {
-        /** Returns this sale with another id. */
-        public Row withId(String other) {
-            return new Row(line, other, store, amount, date, seller, product, note, text, details);
-        }
-
-        /** Returns this sale without the text of its line, which may be long. */
-        public Row withoutText() {
-            return new Row(line, id, store, amount, date, seller, product, note, "", details);
-        }
-
-        /** Returns this sale without payment and customer. */
-        public Row withoutDetails() {
-            SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
-            return new Row(line, id, store, amount, date, seller, product, note, text, less);
-        }
-
-        /** Whether this sale has a payment method or a customer. */
-        public boolean hasDetails() {
-            return details.payment() != null || details.customer() != null;
-        }
-    }
-
-    /**
-     * What the user says about a file. Null stands for a value to detect from the file.
-     *
-     * @param sheet the sheet of a workbook, by name or number
-     * @param encoding the encoding of text
-     * @param order the order of day and month in 02/11/2026
-     * @param store the store of lines without one
-     * @param seller the seller of lines without one
-     * @param zone the time zone of the shop
-     * @param renamed other names for some headings, which decide what their columns mean; unlike answers, they change generated ids
-     * @param answers the roles of columns and the meanings of values
-     */
-    public record Hints(
-            String sheet,
-            Charset encoding,
-            Days.Order order,
-            String store,
-            String seller,
-            ZoneId zone,
-            Map<String, String> renamed,
-            Answers answers) {
-        /** No hints: everything is detected from the file. */
-        public static final Hints NONE = new Hints(null, null, null, null, null);
-
-        /** Creates hints for a file of this machine. */
-        public Hints(String sheet, Charset encoding, Days.Order order, String store, String seller) {
-            this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), Answers.NONE);
-        }
-
-        /** Returns these hints with other answers. */
-        public Hints with(Answers given) {
-            return new Hints(sheet, encoding, order, store, seller, zone, renamed, given);
-        }
-
-        Hints withStore(String id) {
-            return new Hints(sheet, encoding, order, id, seller, zone, renamed, answers);
-        }
-
-        /** Returns these hints without the column of this heading. */
-        public Hints ignoring(String heading) {
-            Map<String, String> names = new HashMap<>(renamed);
-            names.put(heading, "");
-            return new Hints(sheet, encoding, order, store, seller, zone, names, answers);
-        }
-    }
-
-    /**
-     * Receives the content of a file, line by line.
-     *
-     * @param <E> thrown to stop reading
-     */
-    public interface Visitor<E extends Exception> {
-        /** Called for each sale. */
-        void sale(Row row) throws E;
-
-        /** Called for each line that is not a valid sale. */
-        default void bad(BadLine line) throws E {}
-
-        /**
-         * Called with information for the user on how the file was read.
-         *
-         * @param word the key of the message
-         * @param arguments the arguments of the message
-         */
-        default void note(String word, Object... arguments) {}
-    }
-
-    private SalesFile(FileContent content, TableFile file, Hints hints, Catalog catalog) {
-        trials = new AnswerTrials(content, hints, catalog);
+    private SalesFile(FileContent content, TableFile file, ImportOptions options, Catalog catalog) {
+        preview = new OptionPreview(content, options, catalog, SalesFile::preview);
         this.file = file;
-        this.hints = hints;
+        this.options = options;
         this.catalog = catalog;
     }
 
@@ -198,72 +101,79 @@ public final class SalesFile {
      *
      * @throws UnusableFile if the file has no sales
      */
-    public static SalesFile open(Path path, Hints hints, Catalog catalog) throws IOException {
-        return open(FileContent.of(path), hints, catalog);
+    public static SalesFile open(Path path, ImportOptions options, Catalog catalog) throws IOException {
+        return open(FileContent.of(path), options, catalog);
     }
 
-    /** Opens a file as {@link #open(Path, Hints, Catalog)} does. */
-    public static SalesFile open(FileContent content, Hints hints, Catalog catalog) throws IOException {
+    /** Opens a file as {@link #open(Path, ImportOptions, Catalog)} does. */
+    public static SalesFile open(FileContent content, ImportOptions options, Catalog catalog) throws IOException {
         try {
-            return openTable(content, hints, catalog);
+            return openTable(content, options, catalog);
         } catch (UnusableFile e) {
             if (e.reason().equals("file-header")
-                    && hints.store() == null
+                    && options.store() == null
                     && catalog.onlyStore().isPresent()) {
-                return open(content, hints.withStore(catalog.onlyStore().get()), catalog);
+                return open(content, options.withStore(catalog.onlyStore().get()), catalog);
             }
             throw e.reason().equals("file-header")
-                    ? e.withDoubts(new AnswerTrials(content, hints, catalog).amountAmong(e.headings()))
+                    ? e.withQuestions(new OptionPreview(content, options, catalog, SalesFile::preview)
+                            .askForAmountColumn(e.headings()))
                     : e;
         }
     }
 
-    static SalesFile openTable(FileContent content, Hints hints, Catalog catalog) throws IOException {
+    static SalesFile openTable(FileContent content, ImportOptions options, Catalog catalog) throws IOException {
         EnumSet<Field> needed =
-                hints.store() == null ? EnumSet.of(Field.STORE, Field.AMOUNT) : EnumSet.of(Field.AMOUNT);
-        TableFile file =
-                new TableFile(content, needed, hints.sheet(), hints.encoding(), hints.renamed(), hints.answers());
-        if (catalog.needsSeller() && hints.seller() == null && !file.columns().has(Field.SELLER)) {
+                options.store() == null ? EnumSet.of(Field.STORE, Field.AMOUNT) : EnumSet.of(Field.AMOUNT);
+        TableFile file = new TableFile(
+                content, needed, options.sheet(), options.encoding(), options.renamed(), options.answers());
+        if (catalog.needsSeller() && options.seller() == null && !file.columns().has(Field.SELLER)) {
             throw new UnusableFile("file-seller").withHeadings(file.columns().header());
         }
-        return new SalesFile(content, file, hints, catalog);
+        return new SalesFile(content, file, options, catalog);
     }
 
     /**
-     * Reads the file to detect its formats and its {@link #doubts}. The ids of its sales are not known yet, and null.
+     * Reads the file to detect its format and find its {@link #questions}. The visitor receives null for generated ids,
+     * which are not known yet.
      *
-     * @param visitors creates a visitor for each attempt: the file is read again if its end shows that another format is right
+     * @param visitors creates a visitor for each attempt: the file is read again if its end shows that another format
+     *     is right
      * @return the visitor of the last attempt
      */
-    public <V extends Visitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
-        Reading<V> last = detectFormat(file.columnsForIds(), visitors);
-        conclude(last.pass());
+    public <V extends SaleVisitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
+        ScanResult<V> last = detectFormat(file.columnsForIds(), visitors);
+        finishCheck(last.pass());
         addNotes(last.visitor());
         return last.visitor();
     }
 
-    /** Reads the file as {@link #check} does, but finds no doubts and no ids. */
-    <V extends Visitor<RuntimeException>> V sum(Supplier<V> visitors) throws IOException {
-        return detectFormat(List.of(), visitors).visitor();
+    /** Reads a file as {@link #check} does, but without looking for questions or generating ids. */
+    private static <V extends SaleVisitor<RuntimeException>> V preview(
+            FileContent content, ImportOptions options, Catalog catalog, Supplier<V> visitors) throws IOException {
+        return openTable(content, options, catalog)
+                .detectFormat(List.of(), visitors)
+                .visitor();
     }
 
-    private record Reading<V>(FilePass<?> pass, V visitor) {}
+    private record ScanResult<V>(FileScanner<?> pass, V visitor) {}
 
-    private <V extends Visitor<RuntimeException>> Reading<V> detectFormat(List<Columns> idColumns, Supplier<V> visitors)
-            throws IOException {
+    private <V extends SaleVisitor<RuntimeException>> ScanResult<V> detectFormat(
+            List<Columns> idColumns, Supplier<V> visitors) throws IOException {
         format = guessFormat();
         Money.Decimals detected = Money.Decimals.UNKNOWN;
         for (int attempt = 1; ; attempt++) {
             V visitor = visitors.get();
-            FilePass<RuntimeException> pass = new FilePass<>(file, hints, catalog, format, idColumns, null, visitor);
+            FileScanner<RuntimeException> pass =
+                    new FileScanner<>(file, options, catalog, format, idColumns, null, visitor);
             FileFormat better = pass.run(Integer.MAX_VALUE);
             if (better.decimals() == Money.Decimals.UNKNOWN) {
-                // only a total may have shown the decimal separator; the next attempt leaves that line out
+                // The decimal separator may have been visible only in a total line, which later passes leave out.
                 better = better.with(detected);
             }
             detected = better.decimals();
             if (better.equals(format) || attempt == MAX_ATTEMPTS) {
-                return new Reading<>(pass, visitor);
+                return new ScanResult<>(pass, visitor);
             }
             format = better;
         }
@@ -271,112 +181,117 @@ public final class SalesFile {
 
     private FileFormat guessFormat() throws IOException {
         try {
-            FileFormat sample = new FilePass<RuntimeException>(file, hints, catalog, format, List.of(), null, row -> {})
+            FileFormat sample = new FileScanner<RuntimeException>(
+                            file, options, catalog, format, List.of(), null, row -> {})
                     .run(file.headerLine() + SAMPLE_LINES);
             return new FileFormat(
                     sample.order(),
-                    sample.dated(),
-                    format.carried(),
+                    sample.hasDates(),
+                    format.carriesDatesDown(),
                     sample.decimals() == Money.Decimals.UNKNOWN ? format.decimals() : sample.decimals(),
                     sample.fields(),
-                    sample.paymentKinds(),
+                    sample.typesArePayments(),
                     format.repeatedTables(),
-                    sample.moneyOut(),
+                    sample.debitMarkers(),
                     format.orders());
         } catch (UnusableFile e) {
             return format; // the whole file decides
         }
     }
 
-    private void conclude(FilePass<?> pass) throws IOException {
-        survey = pass.survey();
-        if (file.columns().isAmountUnclear() && !survey.amounts().areHeadingsSettled(trials)) {
+    private void finishCheck(FileScanner<?> pass) throws IOException {
+        ambiguityDetector = pass.ambiguityDetector();
+        if (file.columns().isAmountUnclear() && !ambiguityDetector.amounts().isChoiceIrrelevant(preview)) {
             throw file.columns()
                     .refusal()
                     .orElseThrow()
-                    .withDoubts(List.of(survey.amounts().question(trials)));
+                    .withQuestions(List.of(ambiguityDetector.amounts().buildQuestion(preview)));
         }
-        ownIds = pass.ownIds();
-        if (ownIds.repeated() != null) {
-            throw unclearIds(IDS_REPEATED, ownIds.repeated());
+        suppliedIds = pass.suppliedIds();
+        if (suppliedIds.repeated() != null) {
+            throw ambiguousIds(IDS_REPEATED, suppliedIds.repeated());
         }
-        doubts = hints.answers().isGuessing() ? List.of() : survey.doubts(trials);
-        breakdowns = survey.breakdowns();
-        identities = pass.identities();
-        use(identities.get(0));
+        questions = options.answers().isGuessing() ? List.of() : ambiguityDetector.findQuestions(preview);
+        breakdowns = ambiguityDetector.breakdowns();
+        idGenerators = pass.idGenerators();
+        useIdGenerator(idGenerators.get(0));
     }
 
-    private void use(FileIdentity chosen) {
-        identity = chosen;
+    private void useIdGenerator(SaleIdGenerator chosen) {
+        idGenerator = chosen;
         digest = chosen.digests().sales();
     }
 
     /** Returns the questions about the file that {@link #check} found. */
-    public List<Doubt> doubts() {
-        return doubts;
+    public List<ImportQuestion> questions() {
+        return questions;
     }
 
-    /** Returns the sums by the values of columns that have few, and gave no reason for doubt. */
-    public List<Breakdown> breakdowns() {
+    /** Returns the totals by value for columns that have few distinct values and raised no question. */
+    public List<ColumnBreakdown> breakdowns() {
         return breakdowns;
     }
 
-    /** Returns those of these answers that change no sale of this file. Reads the file once more for each. */
+    /**
+     * Returns the answers that make no difference to the sales of this file. Reads the file once more for each answer.
+     */
     public List<String> answersWithoutEffect(Answers given) throws IOException {
-        return trials.withoutEffect(given.texts());
+        return preview.findWithoutEffect(given.texts());
     }
 
-    /** Throws if a doubt stops the import. */
-    public void requireCertain() throws UnusableFile {
-        if (doubts.stream().anyMatch(Doubt::stops)) {
-            throw new UnusableFile(IN_DOUBT)
+    /** Throws if a question must be answered before the file can be imported. */
+    public void requireAnswers() throws UnusableFile {
+        if (questions.stream().anyMatch(ImportQuestion::stops)) {
+            throw new UnusableFile(NEEDS_ANSWERS)
                     .withHeadings(file.columns().header())
-                    .withDoubts(doubts);
+                    .withQuestions(questions);
         }
     }
 
     /**
-     * Throws unless the sum that {@link #check} found is the shop's own total; its doubt shows what would explain the difference.
+     * Throws unless the total that {@link #check} found equals the expected one. The exception lists the options and
+     * columns that would explain the difference.
      *
      * @param expected null to accept any sum
      */
     public void requireTotal(BigDecimal expected) throws IOException {
-        if (expected != null && expected.compareTo(survey.total()) != 0) {
-            List<Doubt> found = new ArrayList<>(doubts);
-            List<Doubt.Choice> causes = survey.explain(expected, trials);
+        if (expected != null && expected.compareTo(ambiguityDetector.total()) != 0) {
+            List<ImportQuestion> found = new ArrayList<>(questions);
+            List<ImportQuestion.Choice> causes = ambiguityDetector.explainDifference(expected, preview);
             if (!causes.isEmpty()) {
-                found.add(new Doubt(Doubt.Kind.TOTAL, file.columns().heading(Field.AMOUNT), true, causes));
+                found.add(new ImportQuestion(
+                        ImportQuestion.Kind.TOTAL, file.columns().heading(Field.AMOUNT), true, causes));
             }
             throw new UnusableFile(
-                            OTHER_TOTAL,
-                            survey.total().toPlainString(),
+                            TOTAL_MISMATCH,
+                            ambiguityDetector.total().toPlainString(),
                             expected.toPlainString(),
-                            survey.total().subtract(expected).abs().toPlainString())
+                            ambiguityDetector.total().subtract(expected).abs().toPlainString())
                     .withHeadings(file.columns().header())
-                    .withDoubts(found);
+                    .withQuestions(found);
         }
     }
 
-    private UnusableFile unclearIds(String reason, String id) {
+    private UnusableFile ambiguousIds(String reason, String id) {
         Columns columns = file.columns();
         return new UnusableFile(reason, columns.heading(Field.ID), id).withHeadings(columns.header());
     }
 
-    private void addNotes(Visitor<?> visitor) {
+    private void addNotes(SaleVisitor<?> visitor) {
         file.chosenSheet().ifPresent(sheet -> visitor.note("sheet", sheet));
         if (file.summaryLine() > 0) {
             visitor.note("summary", file.summaryLine(), file.headerLine());
         }
-        if (format.carried()) {
+        if (format.carriesDatesDown()) {
             visitor.note("carried");
         }
-        if (!format.dated()) {
+        if (!format.hasDates()) {
             visitor.note("today");
         }
-        if (format.order() == Days.Order.MONTH_FIRST) {
+        if (format.order() == ParsedDate.Order.MONTH_FIRST) {
             visitor.note("month-first");
         }
-        survey.amounts().unused().stream()
+        ambiguityDetector.amounts().unusedColumns().stream()
                 .limit(MAX_UNUSED)
                 .forEach(column -> visitor.note("not-counted", column.text(), column.sum()));
     }
@@ -384,55 +299,57 @@ public final class SalesFile {
     /**
      * Reads the file in the formats that {@link #check} detected.
      *
-     * @throws UnusableFile before the first line, if a doubt stops the import
+     * @throws UnusableFile before before the first line, if a question must be answered first
      */
-    public <E extends Exception> void read(Visitor<E> visitor) throws IOException, E {
-        requireCertain();
-        new FilePass<>(file, hints, catalog, format, List.of(), identity.ids(digest), visitor).run(Integer.MAX_VALUE);
+    public <E extends Exception> void read(SaleVisitor<E> visitor) throws IOException, E {
+        requireAnswers();
+        new FileScanner<>(file, options, catalog, format, List.of(), idGenerator.ids(digest), visitor)
+                .run(Integer.MAX_VALUE);
     }
 
-    /** Whether an id was generated here and not read from a file. */
+    /** Returns whether an id was generated here and not read from a file. */
     public static boolean isGenerated(String id) {
-        return FileIdentity.isGenerated(id);
+        return SaleIdGenerator.isGenerated(id);
     }
 
     /** Returns the id of the import of this file: the same for the same content. */
     public UUID id() {
-        FileIdentity.Digests digests = identity.digests();
+        SaleIdGenerator.Digests digests = idGenerator.digests();
         return UUID.nameUUIDFromBytes(
                 (digest.equals(digests.sales()) ? digests.all() : digest + ":own").getBytes(StandardCharsets.UTF_8));
     }
 
     /**
-     * Decides which ids the sales get, from what the servers have. If they have sales with the generated ids from another file, such as that
-     * of another till with the same prices, this file gets other ones: ids do not depend on receipts and times.
+     * Chooses the digest from which sale ids are generated. By default ids do not depend on receipt numbers or times,
+     * so two tills with equal sales would get equal ids. If the servers already have these ids from another file, the
+     * digest of all columns is used instead.
      *
      * @param name the file name to show to users
      * @return whether this file was imported before, perhaps in part
      */
     <E extends Exception> boolean chooseIds(RecordedSales<E> recorded, String name) throws E {
-        for (FileIdentity each : identities) {
-            use(each);
+        for (SaleIdGenerator each : idGenerators) {
+            useIdGenerator(each);
             if (chooseDigest(recorded, name)) {
                 return true;
             }
         }
-        if (identities.size() > 1) {
-            use(identities.get(0));
+        if (idGenerators.size() > 1) {
+            useIdGenerator(idGenerators.get(0));
             chooseDigest(recorded, name);
         }
         return false;
     }
 
     private <E extends Exception> boolean chooseDigest(RecordedSales<E> recorded, String name) throws E {
-        FileIdentity.Digests digests = identity.digests();
-        String firstPlace = identity.firstPlace();
+        SaleIdGenerator.Digests digests = idGenerator.digests();
+        String firstPosition = idGenerator.firstPosition();
         if (isImported(recorded, name)) {
             return true;
         }
-        if (firstPlace != null
+        if (firstPosition != null
                 && !digests.all().equals(digests.sales())
-                && recorded.hasSale(FileIdentity.id(digests.sales(), firstPlace))) {
+                && recorded.hasSale(SaleIdGenerator.id(digests.sales(), firstPosition))) {
             digest = digests.all();
             return recorded.importedFile(id()).isPresent();
         }
@@ -443,7 +360,7 @@ public final class SalesFile {
         if (recorded.importedFile(id()).isPresent()) {
             return true;
         }
-        FileIdentity.Digests digests = identity.digests();
+        SaleIdGenerator.Digests digests = idGenerator.digests();
         // release 0.2 gave the same id to the imports of two tills with the same sales; only the name tells them apart
         UUID older = UUID.nameUUIDFromBytes(digests.sales().getBytes(StandardCharsets.UTF_8));
         return !digests.all().equals(digests.sales())
@@ -453,17 +370,18 @@ public final class SalesFile {
     }
 
     /**
-     * Stops if an id of this file belongs to a sale that came from elsewhere: each till may count its own ids.
+     * Throws if an id supplied by this file belongs to a recorded sale from another source, such as another till with
+     * its own numbering.
      *
-     * @param found such an id, or null to ask the servers for the first ones
+     * @param found an id known to conflict, or null to look up the file's first ids on the servers
      */
     <E extends Exception> void checkIds(RecordedSales<E> recorded, String found) throws E, UnusableFile {
         String used = found;
-        for (String id : ownIds.counters()) {
+        for (String id : suppliedIds.receiptNumbers()) {
             used = used == null && recorded.hasSale(id) ? id : used;
         }
         if (used != null) {
-            throw unclearIds(IDS_USED, used);
+            throw ambiguousIds(IDS_USED, used);
         }
     }
 
@@ -479,6 +397,6 @@ public final class SalesFile {
 
     /** Passes the generated id of each line to {@code ids}; lines with an id of their own do not use it. */
     void forEachId(Consumer<String> ids) {
-        identity.positions().forEach(place -> ids.accept(FileIdentity.id(digest, place)));
+        idGenerator.positions().forEach(place -> ids.accept(SaleIdGenerator.id(digest, place)));
     }
 }

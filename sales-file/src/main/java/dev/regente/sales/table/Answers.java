@@ -10,9 +10,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a user says about the columns and values of a file. Each answer is a text: an option of {@code import} without its dashes, as in
- * {@code column=amount=Gross}, {@code skip=Type=Transfer} or {@code each-line}. Commands, pages and saved layouts all use this form. A later
- * answer replaces an earlier one to the same question. Immutable.
+ * The user's answers about the columns and values of a file. Each answer is written like an option of {@code import}
+ * without the dashes, as in {@code column=amount=Gross}, {@code skip=Type=Transfer} or {@code each-line}. The command
+ * line, the web pages and saved layouts all use this form. A later answer replaces an earlier one to the same question.
+ * Immutable.
  */
 public final class Answers {
     /** No answers. */
@@ -24,7 +25,10 @@ public final class Answers {
     /** The answer that an amount counts on every line, also where it repeats under one order number. */
     public static final String EACH_LINE = "each-line";
 
-    /** The answer that asks no questions: all that is not known to be something else is a sale, as in release 0.3. */
+    /**
+     * The answer that turns off all questions. Every line not recognized as something else is then a sale, as in
+     * release 0.3.
+     */
     public static final String GUESS = "guess";
 
     private static final int MAX_ANSWERS = 500;
@@ -34,7 +38,10 @@ public final class Answers {
     private static final String ORDERS = "orders";
     private static final Pattern GAPS = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
 
-    /** What the lines with a value are. If several answers apply to a line, the last of these counts. */
+    /**
+     * How to treat the lines that have a certain value. If several answers apply to a line, the constant declared last
+     * wins.
+     */
     public enum Meaning {
         SALE,
         RETURN,
@@ -47,6 +54,8 @@ public final class Answers {
     }
 
     /**
+     * The role that the user assigned to a column.
+     *
      * @param role null for a column to ignore
      * @param isUnitPrice whether the amount of a line is this column times its quantity
      */
@@ -58,7 +67,11 @@ public final class Answers {
     /** The meaning of a value in a column. */
     public record Value(String column, String value, Meaning meaning) {}
 
-    /** @param content a {@link Column}, a {@link Value}, a {@link StoreName}, or the argument of any other answer */
+    /**
+     * An answer as text and in parsed form.
+     *
+     * @param content a {@link Column}, a {@link Value}, a {@link StoreName}, or the argument of any other answer
+     */
     private record Answer(String text, Object content) {}
 
     private final Map<String, Answer> byQuestion;
@@ -68,9 +81,9 @@ public final class Answers {
     }
 
     /**
-     * Returns these answers and further ones.
+     * Returns a copy with these answers added.
      *
-     * @throws IllegalArgumentException with a message for users, if a text is no answer
+     * @throws IllegalArgumentException with a message for users, if a text is not a valid answer
      */
     public Answers and(List<String> texts) {
         Map<String, Answer> all = new LinkedHashMap<>(byQuestion);
@@ -125,13 +138,13 @@ public final class Answers {
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
             case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
-            default -> throw new IllegalArgumentException("'" + shown(text) + "' is no answer");
+            default -> throw new IllegalArgumentException("'" + displayText(text) + "' is no answer");
         }
     }
 
     private static void require(boolean holds, String text, String form) {
         if (!holds) {
-            throw new IllegalArgumentException("--" + shown(text).replaceFirst("=", " ") + ": give " + form);
+            throw new IllegalArgumentException("--" + displayText(text).replaceFirst("=", " ") + ": give " + form);
         }
     }
 
@@ -145,8 +158,8 @@ public final class Answers {
             return null;
         }
         String roles = Arrays.stream(Field.values()).map(Answers::word).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("'" + shown(name) + "' is no role of a column; give one of " + roles + ", "
-                + UNIT_PRICE + ", " + IGNORE);
+        throw new IllegalArgumentException("'" + displayText(name) + "' is no role of a column; give one of " + roles
+                + ", " + UNIT_PRICE + ", " + IGNORE);
     }
 
     private static String word(Field role) {
@@ -169,10 +182,10 @@ public final class Answers {
         return answer == null ? name : ((StoreName) answer.content()).store();
     }
 
-    /** Returns a heading or value as messages and answers write it: one short line. */
-    public static String shown(String text) {
+    /** Returns a heading or value as one short line, the form used in messages and answers. */
+    public static String displayText(String text) {
         String line =
-                GAPS.matcher(TextNormalizer.beginning(text)).replaceAll(" ").strip();
+                GAPS.matcher(TextNormalizer.truncate(text)).replaceAll(" ").strip();
         boolean isLong = line.codePointCount(0, line.length()) > MAX_LENGTH;
         return isLong
                 ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)).strip()
@@ -181,7 +194,7 @@ public final class Answers {
 
     /** Returns the form in which headings and values are compared: case, accents and spacing do not matter. */
     public static String key(String text) {
-        return TextNormalizer.normalize(shown(text));
+        return TextNormalizer.normalize(displayText(text));
     }
 
     /** Returns the answers as texts, from which {@link #and} makes the same answers again. */
@@ -210,12 +223,12 @@ public final class Answers {
         return Optional.ofNullable(byQuestion.get(question)).map(answer -> (String) answer.content());
     }
 
-    /** Whether the user said how an amount counts that repeats under one order number. */
+    /** Returns whether the user said how to count an amount that repeats under one order number. */
     public boolean coversOrders() {
         return byQuestion.containsKey(ORDERS);
     }
 
-    /** Returns the column under each of whose values an amount counts once. */
+    /** Returns the order number column given with {@code --once-per}. */
     public Optional<String> oncePer() {
         return argument(ORDERS).filter(column -> !column.isEmpty());
     }
@@ -226,8 +239,9 @@ public final class Answers {
     }
 
     /** Returns the order of day and month. */
-    public Optional<Days.Order> order() {
-        return argument("days").map(text -> text.equals("day-first") ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST);
+    public Optional<ParsedDate.Order> order() {
+        return argument("days")
+                .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
     }
 
     public boolean isGuessing() {

@@ -35,7 +35,7 @@ public final class Columns {
             Field.ORDER);
 
     private final Map<Field, List<Integer>> indexes = new EnumMap<>(Field.class);
-    /** For each field, which of its kinds of names was found; see {@link Field#hasName}. */
+    /** For each field, the rank of the heading that matched; see {@link Field#hasName(String, int)}. */
     private final Map<Field, Integer> ranks = new EnumMap<>(Field.class);
 
     private final List<String> header;
@@ -47,7 +47,7 @@ public final class Columns {
     private final boolean amountsInCents;
     private final boolean mayHaveOrderTotals;
     /** The column by which the amounts are multiplied; -1 if they are no unit prices. */
-    private final int factor;
+    private final int quantityColumn;
 
     private final boolean[] partsOfId;
 
@@ -58,27 +58,29 @@ public final class Columns {
     private boolean amountUnclear;
 
     /**
+     * Assigns a role to each column.
+     *
      * @param header the headings as they are in the file
-     * @param newNames the names that decide what the columns mean
-     * @param answers the roles that do not follow from the names; each must name a column of this table
+     * @param newNames the headings after the user's renaming, which determine the roles
+     * @param answers the roles that the user assigned; each must name a column of this table
      */
     Columns(List<String> header, List<String> newNames, List<Answers.Column> answers) {
         this.header = List.copyOf(header);
-        labels = Labels.all(header);
+        labels = ColumnLabels.all(header);
         names = newNames.stream().map(Headings::normalize).toList();
-        answers.forEach(answer -> answered.put(Labels.find(header, answer.label()), answer.role()));
+        answers.forEach(answer -> answered.put(ColumnLabels.find(header, answer.label()), answer.role()));
         for (Field field : Field.values()) {
             findColumns(field);
         }
         if (!has(Field.AMOUNT)) {
             indexes.put(
                     Field.AMOUNT,
-                    Headings.moneyInAndOut(names).stream().anyMatch(answered::containsKey)
+                    Headings.findCreditAndDebitColumns(names).stream().anyMatch(answered::containsKey)
                             ? List.of()
-                            : Headings.moneyInAndOut(names));
+                            : Headings.findCreditAndDebitColumns(names));
             ranks.put(Field.AMOUNT, 1);
             if (has(Field.AMOUNT) && hasCards()) {
-                refuse(cardsOrEntries(), false);
+                recordRefusal(debitCreditError(), false);
             }
         }
         unknown = IntStream.range(0, names.size())
@@ -101,12 +103,12 @@ public final class Columns {
                         .noneMatch(name -> Headings.QUANTITIES.contains(name)
                                 || Headings.ITEM_WORD.matcher(name).matches());
         boolean hasUnitPrices = answers.stream().anyMatch(Answers.Column::isUnitPrice);
-        factor = hasUnitPrices ? Headings.quantities(names) : -1;
-        if (hasUnitPrices && factor < 0) {
-            refuse(new UnusableFile("file-quantity"), false);
+        quantityColumn = hasUnitPrices ? Headings.findQuantityColumn(names) : -1;
+        if (hasUnitPrices && quantityColumn < 0) {
+            recordRefusal(new UnusableFile("file-quantity"), false);
         }
         partsOfId = new boolean[header.size()];
-        Field.OF_IDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
+        Field.ID_FIELDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
                 .forEach(index -> partsOfId[index] = true));
         rejectUnitPrice();
         rejectUnknownDate();
@@ -131,7 +133,7 @@ public final class Columns {
         if (found.size() > 1 && !mayHaveSeveral(field)) {
             String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
             String answer = Answers.column(field, label(found.get(0)));
-            refuse(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
+            recordRefusal(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
             found.subList(1, found.size()).clear();
         }
         indexes.put(field, found);
@@ -142,8 +144,11 @@ public final class Columns {
         return JOINED_FIELDS.contains(field);
     }
 
-    /** Keeps the first refusal; one about the amount only if there is no other. */
-    private void refuse(UnusableFile reason, boolean isAboutAmount) {
+    /**
+     * Remembers why the table cannot be read. The first reason is kept, except that any other reason replaces one about
+     * the amount column.
+     */
+    private void recordRefusal(UnusableFile reason, boolean isAboutAmount) {
         if (refusal == null || (amountUnclear && !isAboutAmount)) {
             refusal = reason.withHeadings(header);
             amountUnclear = isAboutAmount;
@@ -155,17 +160,20 @@ public final class Columns {
         return Optional.ofNullable(refusal);
     }
 
-    /** Whether the {@link #refusal} is only about the choice of the amounts, so that the table can be read to show their sums. */
+    /**
+     * Returns whether the {@link #refusal} concerns only the choice of the amount column. The table can then still be
+     * read, to show the total of each candidate.
+     */
     public boolean isAmountUnclear() {
         return amountUnclear;
     }
 
-    /** Whether the user chose the column of this field. */
+    /** Returns whether the user chose the column of this field. */
     public boolean isAnswered(Field field) {
         return answered.containsValue(field) || (has(field) && isRenamed(first(field)));
     }
 
-    /** Whether the user gave this column another name. */
+    /** Returns whether the user gave this column another name. */
     public boolean isRenamed(int index) {
         return !names.get(index).equals(Headings.normalize(header.get(index)));
     }
@@ -194,20 +202,22 @@ public final class Columns {
         return labels.get(index);
     }
 
-    /** Returns the refusal of a table in which debit and credit may be kinds of cards, or money out and in. */
-    public UnusableFile cardsOrEntries() {
+    /**
+     * Returns the error for a table whose debit and credit columns could mean either card types or money out and in.
+     */
+    public UnusableFile debitCreditError() {
         String both = String.join(
                 ", ", indexes.get(Field.AMOUNT).stream().map(header::get).toList());
         return new UnusableFile("file-debit-credit", both).withHeadings(header);
     }
 
-    /** Whether a line has both money in and money out, which no single sale or return has. */
+    /** Returns whether a line has both money in and money out, which no single sale or return has. */
     public boolean hasTwoAmounts(List<String> cells) {
         List<Integer> found = indexes.get(Field.AMOUNT);
-        return found.size() > 1 && isSum(cell(cells, found.get(0))) && isSum(cell(cells, found.get(1)));
+        return found.size() > 1 && isNonZero(cell(cells, found.get(0))) && isNonZero(cell(cells, found.get(1)));
     }
 
-    private static boolean isSum(String text) {
+    private static boolean isNonZero(String text) {
         return TextNormalizer.hasDigit(text, '1');
     }
 
@@ -216,18 +226,18 @@ public final class Columns {
         for (int i = 0; i < names.size() && !has(Field.DATE); i++) {
             if (!answered.containsKey(i)
                     && Headings.DATE_WORD.matcher(names.get(i)).find()) {
-                refuse(unknownDate(i), false);
+                recordRefusal(unknownDateError(i), false);
                 return;
             }
         }
     }
 
-    /** Returns the refusal of a table without a known column of dates, in which this one may have them. */
-    public UnusableFile unknownDate(int index) {
+    /** Returns the error for a table that has no recognized date column, although this column may hold dates. */
+    public UnusableFile unknownDateError(int index) {
         String label = label(index);
         return new UnusableFile(
                         "file-date",
-                        Answers.shown(header.get(index)),
+                        Answers.displayText(header.get(index)),
                         Answers.column(Field.DATE, label),
                         Answers.column(null, label))
                 .withHeadings(header);
@@ -240,39 +250,42 @@ public final class Columns {
                 || names.stream().noneMatch(Headings.QUANTITIES::contains)) {
             return;
         }
-        int place = first(Field.AMOUNT);
+        int column = first(Field.AMOUNT);
         boolean total = !findIndexes(Field.AMOUNT, 1).isEmpty();
-        if (Headings.PRICES.contains(names.get(place)) || (total && ranks.get(Field.AMOUNT) == 0)) {
-            refuse(new UnusableFile("file-price", header.get(place)), true);
+        if (Headings.PRICES.contains(names.get(column)) || (total && ranks.get(Field.AMOUNT) == 0)) {
+            recordRefusal(new UnusableFile("file-price", header.get(column)), true);
         }
     }
 
-    /** Whether each line has the total of its whole order. */
+    /** Returns whether each line has the total of its whole order. */
     public boolean hasOrderTotals() {
         return Headings.ORDER_TOTALS.contains(amountName());
     }
 
-    /** Whether nothing in the headings speaks against that. */
+    /**
+     * Returns whether the amounts could be order totals: their heading says "total", and there is no quantity or unit
+     * price column.
+     */
     public boolean mayHaveOrderTotals() {
         return mayHaveOrderTotals;
     }
 
-    /** Returns the columns that name the till, each of which may count its own orders. */
+    /** Returns the columns that identify the till. Each till may have its own sequence of order numbers. */
     public List<Integer> tills() {
         return tills;
     }
 
-    /** Whether the amounts are totals, of an item or of an order. */
+    /** Returns whether the amounts are totals, of an item or of an order. */
     public boolean hasTotals() {
         return hasOrderTotals() || amountName().matches(".*\\b(total|order|pedido)\\b.*");
     }
 
-    /** Whether a line repeats the headings of this table, as in joined files and on printed pages. */
+    /** Returns whether a line repeats the headings of this table, as in joined files and on printed pages. */
     public boolean isRepeatedHeader(List<String> cells) {
         return mayBeHeader(cells) && Headings.normalized(cells).equals(Headings.normalized(header));
     }
 
-    /** Whether a line has the headings of another table with amounts. */
+    /** Returns whether a line has the headings of another table with amounts. */
     public boolean isOtherHeader(List<String> cells) {
         if (!mayBeHeader(cells) || cells.stream().anyMatch(cell -> TextNormalizer.hasDigit(cell, '0'))) {
             return false;
@@ -318,7 +331,7 @@ public final class Columns {
         return !indexes.get(field).isEmpty();
     }
 
-    /** Whether the heading of the dates says that their times are in UTC. */
+    /** Returns whether the heading of the dates says that their times are in UTC. */
     public boolean hasTimesInUtc() {
         Matcher zone = has(Field.DATE) ? Headings.ZONE.matcher(names.get(first(Field.DATE))) : null;
         return zone != null
@@ -343,16 +356,16 @@ public final class Columns {
                 .map(amount -> amountsInCents && isWhole
                         ? amount.movePointLeft(2).setScale(2, RoundingMode.UNNECESSARY)
                         : amount)
-                .flatMap(amount -> factor < 0
+                .flatMap(amount -> quantityColumn < 0
                         ? Optional.of(amount)
-                        : Money.quantity(cell(cells, factor), decimals)
+                        : Money.quantity(cell(cells, quantityColumn), decimals)
                                 .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
                                         .setScale(2, RoundingMode.HALF_UP)));
     }
 
-    /** Whether the amount of a line is its price times its quantity. */
+    /** Returns whether the amount of a line is its price times its quantity. */
     public boolean hasUnitPrices() {
-        return factor >= 0;
+        return quantityColumn >= 0;
     }
 
     /** Returns all headings as {@link #name} does. */
@@ -360,27 +373,30 @@ public final class Columns {
         return names;
     }
 
-    /** Whether the amounts are what is left after returns and fees. */
+    /** Returns whether the amounts are net of returns and fees. */
     public boolean hasNetAmounts() {
         return amountName().matches(".*\\b(net|liquido)\\b.*");
     }
 
-    /** Whether the heading of this column says that its amounts are prices of single items. */
+    /** Returns whether the heading of this column says that its amounts are prices of single items. */
     public boolean isPrice(int index) {
         return Headings.isPrice(names.get(index));
     }
 
-    /** Whether this column has quantities. */
+    /** Returns whether this column has quantities. */
     public boolean isQuantity(int index) {
         return Headings.QUANTITIES.contains(names.get(index));
     }
 
-    /** Whether debit and credit are kinds of cards in this file. */
+    /** Returns whether debit and credit are kinds of cards in this file. */
     public boolean hasCards() {
         return names.stream().anyMatch(name -> Headings.CARD.matcher(name).matches());
     }
 
-    /** Whether a column beside the amounts has those of the instalments, so that each instalment repeats the amount of the whole sale. */
+    /**
+     * Returns whether a separate column holds instalment amounts. The amount column then repeats the total of the sale
+     * for each instalment.
+     */
     public boolean hasInstalmentAmounts() {
         return instalmentAmounts;
     }
@@ -421,12 +437,12 @@ public final class Columns {
         }
         if (field == Field.AMOUNT) {
             String out = cell(cells, found.get(1));
-            return !isSum(out) ? cell(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
+            return !isNonZero(out) ? cell(cells, found.get(0)) : out.matches("[-\u2212\u2013(].*") ? out : "-" + out;
         }
         return String.join(
                 " / ",
                 found.stream()
-                        .map(place -> cell(cells, place))
+                        .map(column -> cell(cells, column))
                         .filter(text -> !text.isEmpty())
                         .distinct()
                         .toList());
@@ -441,7 +457,7 @@ public final class Columns {
         return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : text(field, cells);
     }
 
-    /** Whether generated ids depend on this column. */
+    /** Returns whether generated ids depend on this column. */
     public boolean isPartOfId(int index) {
         return index < partsOfId.length && partsOfId[index];
     }
@@ -457,7 +473,7 @@ public final class Columns {
     }
 
     /** Returns a cell of a line, or an empty text. */
-    public static String cell(List<String> cells, int place) {
-        return place < cells.size() ? cells.get(place) : "";
+    public static String cell(List<String> cells, int column) {
+        return column < cells.size() ? cells.get(column) : "";
     }
 }

@@ -13,10 +13,16 @@ import java.nio.charset.StandardCharsets;
 final class Encodings {
     static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
-    /** The first byte of most accented letters in UTF-8. In Windows-1252 the second one is a symbol that does not follow a letter. */
+    /**
+     * The first byte of most accented letters in UTF-8. Read as Windows-1252, the second byte would be a symbol that
+     * never follows a letter, so such a pair reveals UTF-8.
+     */
     private static final int UTF8_LEAD = 0xC3;
 
-    /** Letters in the encodings of MS-DOS and old Macs; in Windows-1252 they are symbols that do not follow a letter. */
+    /**
+     * Bytes that are letters in MS-DOS and classic Mac encodings. In Windows-1252 they are symbols that never follow a
+     * letter.
+     */
     private static final String OTHER_LETTERS =
             "\u0081\u0082\u0083\u0084\u0086\u0087\u0088\u0089\u008B\u008D\u008F\u0090\u0098\u009B\u009D";
 

@@ -84,9 +84,9 @@ public enum Field {
             order number, order no, order id, bestellnummer""");
 
     /** The fields on which generated ids depend. This must never change, because servers have sales with these ids. */
-    public static final List<Field> OF_IDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
+    public static final List<Field> ID_FIELDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
 
-    /** The last of the ranks of {@link #hasName(String, int)}. */
+    /** The highest rank that {@link #hasName(String, int)} accepts. */
     static final int LAST_RANK = 3;
 
     private static final Pattern REVENUE = Pattern.compile(
@@ -96,7 +96,7 @@ public enum Field {
     /** Used only if no column has one of {@link #names}. */
     private final Set<String> alternativeNames;
     /** Used only if no column has one of the other names. Release 0.2 ignored such columns, so generated ids ignore them, too. */
-    private final Pattern laterNames;
+    private final Pattern headingPattern;
 
     private final Set<String> joinedNames;
 
@@ -104,31 +104,37 @@ public enum Field {
         this(names, alternativeNames, "");
     }
 
-    Field(String names, String alternativeNames, String laterNames) {
+    Field(String names, String alternativeNames, String headingPattern) {
         this.names = Set.of(names.split(", "));
         this.alternativeNames = Set.of(alternativeNames.split(",\\s*"));
         joinedNames = Set.copyOf(List.of(alternativeNames.replace(" ", "").split(",\\s*")));
-        this.laterNames = Pattern.compile(laterNames.replace("\n", ""));
+        this.headingPattern = Pattern.compile(headingPattern.replace("\n", ""));
     }
 
-    /** Whether this is a heading of a column with this role, of the given rank: the first names, the alternative ones, the later ones, the last resort. */
+    /**
+     * Returns whether a heading identifies this field at the given rank: 0 for primary names, 1 for alternative names,
+     * 2 for the heading pattern and 3 for fallback names. Lower ranks take precedence.
+     */
     boolean hasName(String name, int rank) {
         return !name.isEmpty()
                 && switch (rank) {
                     case 0 -> names.contains(name);
                     case 1 -> alternativeNames.contains(name);
-                    case 2 -> laterNames.matcher(name).matches();
-                    default -> isLastResort(name);
+                    case 2 -> headingPattern.matcher(name).matches();
+                    default -> isFallbackName(name);
                 };
     }
 
-    /** Names of the two columns that every file needs: written as one word, such as {@code DataHora}, or speaking of revenue. */
-    private boolean isLastResort(String name) {
+    /**
+     * Returns whether a heading is a fallback name: an amount or date heading written as one word, such as {@code
+     * DataHora}, or a word for revenue.
+     */
+    private boolean isFallbackName(String name) {
         return (this == AMOUNT && REVENUE.matcher(name).matches())
                 || ((this == AMOUNT || this == DATE) && joinedNames.contains(name));
     }
 
-    /** Whether this is any heading of a column with this role. */
+    /** Returns whether a heading identifies this field at any rank. */
     public boolean hasName(String name) {
         return hasName(name, 0) || hasName(name, 1) || hasName(name, 2) || hasName(name, LAST_RANK);
     }

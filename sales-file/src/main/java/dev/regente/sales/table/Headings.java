@@ -7,7 +7,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What headings say about a table, beyond the roles in {@link Field}. The patterns are for {@link #normalize}d headings. */
+/**
+ * Patterns and helpers for headings that have no role in {@link Field}, such as quantities, tills and fees. The
+ * patterns match headings that went through {@link #normalize}.
+ */
 public final class Headings {
     static final Set<String> QUANTITIES = Set.of(
             "quantidade", "qtd", "qtde", "quant", "quantity", "qty", "unidades", "cantidad", "cant", "menge", "anzahl");
@@ -37,11 +40,14 @@ public final class Headings {
     /** Headings of amounts without a decimal separator: {@code 1990} is 19.90. */
     static final Pattern IN_CENTS = Pattern.compile(".*\\b(centavos?|cents?|centimos?)\\b.*");
 
-    /** Headings in files of card terminals, and of sums by the way of payment, where debit and credit are kinds of cards. */
+    /**
+     * Headings typical of card terminal reports and totals by payment method. In such files, debit and credit are card
+     * types.
+     */
     static final Pattern CARD = Pattern.compile(
             "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
 
-    /** Headings of the two columns of a table that writes the money that came in and the money that went out apart. */
+    /** This pattern and the next match the headings of a table with separate columns for money in and money out. */
     private static final Pattern MONEY_IN = Pattern.compile(
             "(valor )?(a )?(cred|creditos?|credits?|entradas?|haben|haber|abonos?|ingresos?|(money|paid) in)");
 
@@ -56,13 +62,13 @@ public final class Headings {
         return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
     }
 
-    /** Whether a normalized heading says that its amounts are prices of single items. */
+    /** Returns whether a normalized heading says that its amounts are prices of single items. */
     public static boolean isPrice(String name) {
         return ITEM_WORD.matcher(name).matches();
     }
 
     /** Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}; -1 if there is none. */
-    public static int quantities(List<String> names) {
+    public static int findQuantityColumn(List<String> names) {
         return IntStream.range(0, names.size())
                 .boxed()
                 .filter(i -> Stream.of(names.get(i).split(" ")).anyMatch(QUANTITIES::contains))
@@ -71,7 +77,7 @@ public final class Headings {
     }
 
     /** Returns the columns of money in and money out; empty unless there is one of each. */
-    static List<Integer> moneyInAndOut(List<String> names) {
+    static List<Integer> findCreditAndDebitColumns(List<String> names) {
         List<Integer> found = Stream.of(MONEY_IN, MONEY_OUT)
                 .flatMap(heading -> IntStream.range(0, names.size())
                         .filter(i -> heading.matcher(names.get(i)).matches())
@@ -83,11 +89,11 @@ public final class Headings {
         return oneOfEach ? found : List.of();
     }
 
-    /** Whether one of these cells is a heading for {@code field}. */
+    /** Returns whether one of these cells is a heading for {@code field}. */
     static boolean hasHeading(Field field, List<String> cells) {
         List<String> names = cells.stream().map(Headings::normalize).toList();
         return names.stream().anyMatch(field::hasName)
-                || (field == Field.AMOUNT && !moneyInAndOut(names).isEmpty());
+                || (field == Field.AMOUNT && !findCreditAndDebitColumns(names).isEmpty());
     }
 
     static List<String> normalized(List<String> cells) {

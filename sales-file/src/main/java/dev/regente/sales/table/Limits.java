@@ -3,11 +3,11 @@ package dev.regente.sales.table;
 import java.time.Duration;
 
 /**
- * What reading one file may cost.
+ * The limits on memory and time for reading one file.
  *
- * @param lines the most lines, including empty ones
- * @param unpackedBytes the size of the parts of a workbook that are read, and of all its cells as text
- * @param keptBytes the memory for what a workbook stores once for many cells: texts, formulas and formats
+ * @param lines the maximum number of lines, including empty ones
+ * @param unpackedBytes the maximum uncompressed size of a workbook's parts, and of all its cells as text
+ * @param keptBytes the maximum memory for a workbook's shared strings, formulas and formats
  * @param deadlineNanos the value of {@link System#nanoTime} at which reading ends
  */
 public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlineNanos) {
@@ -26,14 +26,17 @@ public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlin
         return new Limits(20_000, 32L << 20, 24L << 20, System.nanoTime() + time.toNanos());
     }
 
-    /** Throws once the deadline has passed. Readers call this for every line, so that no thread goes on after it. */
+    /**
+     * Throws if the deadline has passed. Readers call this for every line, so that no thread keeps working after a
+     * timeout.
+     */
     public void checkTime() throws UnusableFile {
         if (System.nanoTime() - deadlineNanos >= 0) {
             throw new UnusableFile("file-too-slow");
         }
     }
 
-    /** Throws if a table has this many lines, and that is too many; or if the deadline has passed. */
+    /** Throws if the line count exceeds the limit or the deadline has passed. */
     void checkLine(int count) throws UnusableFile {
         if (count > lines) {
             throw new UnusableFile("file-too-long", String.valueOf(lines));
@@ -42,9 +45,9 @@ public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlin
     }
 
     /**
-     * Throws if a workbook has too much of something.
+     * Throws if a measure of a workbook exceeds its limit.
      *
-     * @param what the word by which programs and messages tell the limits apart
+     * @param what the name of the limit, used in JSON output and as a message key
      */
     static void check(String what, long amount, long limit) throws UnusableFile {
         if (amount > limit) {

@@ -24,7 +24,7 @@ public final class Money {
 
     private static final int MAX_DIGITS = 8;
 
-    /** No amount is longer, even with the spaces by which a spreadsheet aligns it. */
+    /** The maximum length of an amount, including any padding that a spreadsheet adds. */
     public static final int MAX_LENGTH = 80;
 
     private static final Pattern WIDE_GAP = Pattern.compile("\\s{3,}");
@@ -77,7 +77,10 @@ public final class Money {
         return isWeight ? Optional.of(new BigDecimal(written.replace(',', '.'))) : parse(written, decimals);
     }
 
-    /** Returns the cents of an amount like 1234 or 1234,50, as nearly all in files are; -1 for any other text. */
+    /**
+     * Parses the most common formats, such as 1234 or 1234,50, without regular expressions. Returns the cents, or -1
+     * for any other text.
+     */
     private static long simpleCents(String text) {
         int length = text.length();
         boolean hasCents = length > 3 && (text.charAt(length - 3) == ',' || text.charAt(length - 3) == '.');
@@ -138,7 +141,7 @@ public final class Money {
                 .replace('\u2013', '-')
                 .replace('\u2019', '\'')
                 .strip();
-        // a pattern would try every way to divide a gap among its parts
+        // Long runs of spaces would make the regular expressions backtrack excessively.
         return WIDE_GAP.matcher(text).replaceAll("  ");
     }
 
@@ -185,5 +188,15 @@ public final class Money {
         return text.matches("\\d{1,3}(\\.\\d{3}){2,}")
                 ? Decimals.COMMA
                 : text.matches("\\d{1,3}(,\\d{3}){2,}") ? Decimals.POINT : Decimals.UNKNOWN;
+    }
+
+    /** Converts an amount to cents. */
+    public static long toCents(BigDecimal amount) {
+        return amount.movePointRight(2).longValue();
+    }
+
+    /** Converts cents to an amount with two decimals. */
+    public static BigDecimal fromCents(long cents) {
+        return BigDecimal.valueOf(cents, 2);
     }
 }

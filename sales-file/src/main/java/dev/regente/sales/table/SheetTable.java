@@ -22,7 +22,10 @@ import org.dhatim.fastexcel.reader.Row;
 import org.dhatim.fastexcel.reader.Sheet;
 import org.dhatim.fastexcel.reader.SheetVisibility;
 
-/** One sheet of an Excel workbook: dates as 2026-11-02, numbers with a decimal point and no grouping, formulas as their last result. */
+/**
+ * Reads one sheet of an Excel workbook as text. Dates become 2026-11-02, numbers get a decimal point and no grouping,
+ * and formulas are replaced by their cached result.
+ */
 final class SheetTable implements Table {
     /** Cells further to the right are ignored: a sheet may have thousands of empty ones in each row. */
     private static final int MAX_COLUMNS = 300;
@@ -33,10 +36,13 @@ final class SheetTable implements Table {
     private static final Pattern NO_FORMAT = Pattern.compile("\"[^\"]*+\"|\\[[^\\[\\]]*+]|\\\\.|_.|\\*.");
     private static final Pattern TWO_DECIMALS = Pattern.compile("0[.]00(?![0#?])");
 
-    /** In characters: the longest text that Excel allows in a cell, and the other cells of a sale. */
+    /** The maximum number of characters in a row: enough for Excel's longest cell plus the other cells of a sale. */
     private static final int MAX_ROW_LENGTH = 40_000;
 
-    /** A number with more zeros than this is written with its exponent, and so is no amount. */
+    /**
+     * A number with a larger exponent is returned as written instead of being expanded, and is later rejected as an
+     * amount.
+     */
     private static final int MAX_EXPONENT = 330;
 
     private final Limits limits;
@@ -171,8 +177,8 @@ final class SheetTable implements Table {
             return cell.getRawValue();
         }
         String format = cell.getDataFormatString();
-        if (isDate(cell.getDataFormatId(), format) && Days.isSerial(amount)) {
-            return Days.ofSerial(amount, workbook.isDate1904()).toString();
+        if (isDate(cell.getDataFormatId(), format) && ParsedDate.isSerial(amount)) {
+            return ParsedDate.ofSerial(amount, workbook.isDate1904()).toString();
         }
         BigDecimal exact = amount.round(PRECISION);
         if (exact.stripTrailingZeros().scale() > 2 && shownWithTwoDecimals(cell.getDataFormatId(), format)) {
@@ -181,7 +187,7 @@ final class SheetTable implements Table {
         return exact.signum() == 0 ? "0" : exact.stripTrailingZeros().toPlainString();
     }
 
-    /** Whether a format is a built-in date format, or shows a day or a year. */
+    /** Returns whether a format is a built-in date format, or shows a day or a year. */
     private boolean isDate(Integer id, String format) {
         if (id != null && ((id >= 14 && id <= 17) || id == 22 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58))) {
             return true;
@@ -199,7 +205,7 @@ final class SheetTable implements Table {
         return builtIn || (format != null && TWO_DECIMALS.matcher(format).find());
     }
 
-    /** Whether serial numbers of dates count from 1904, as on old Macs. */
+    /** Returns whether serial numbers of dates count from 1904, as on old Macs. */
     boolean uses1904Dates() {
         return workbook.isDate1904();
     }

@@ -12,10 +12,10 @@ public interface Table extends Closeable {
      * @param number the line number from one, as editors and spreadsheets show it
      * @param cells without surrounding white space; empty if there is a fault
      * @param text the line as it is in the file, or the cells of a sheet joined by semicolons
-     * @param fault the key of the error that makes the line unreadable, or null
+     * @param fault the message key of the error that makes the line unreadable, or null
      */
     record Line(int number, List<String> cells, String text, String fault) {
-        /** Whether the line is readable and all its cells are empty. */
+        /** Returns whether the line is readable and all its cells are empty. */
         public boolean isBlank() {
             for (String cell : cells) {
                 if (!cell.isEmpty()) {

@@ -24,7 +24,7 @@ public final class TableFile {
             "\\b(totaliz|totais|totals|totales|resum|summary|overview|(quantidade|qtde?|n\\w*)\\W+(de|of) (vendas|transac|sales))");
 
     /** The title of a table of something else, below the sales. */
-    private static final Pattern NO_SALES = Pattern.compile(
+    private static final Pattern OTHER_TABLE_TITLE = Pattern.compile(
             "\\W*(despesas|expenses|gastos|sangrias|devoluc|returns|refunds|estornos|cancel|payouts)\\D*");
 
     private final FileContent content;
@@ -116,7 +116,7 @@ public final class TableFile {
         }
         Optional<List<String>> other = findHeader(open());
         if (columns == null) {
-            throw noHeader(other);
+            throw missingHeaderError(other);
         }
     }
 
@@ -128,10 +128,10 @@ public final class TableFile {
             if (columns != null) {
                 return;
             }
-            closest = closest.filter(names -> words(names) >= words(other.orElse(List.of())))
+            closest = closest.filter(names -> countTextCells(names) >= countTextCells(other.orElse(List.of())))
                     .or(() -> other);
         }
-        throw noHeader(closest);
+        throw missingHeaderError(closest);
     }
 
     /** Searches for the headings. Without success, returns the line that was most likely meant as headings. */
@@ -150,7 +150,7 @@ public final class TableFile {
                 if (seen == 1 && "line-open-quote".equals(line.fault())) {
                     throw new UnusableFile("file-quote", String.valueOf(line.number()));
                 }
-                String plain = TextNormalizer.normalize(TextNormalizer.beginning(line.text()));
+                String plain = TextNormalizer.normalize(TextNormalizer.truncate(line.text()));
                 if (header == null) {
                     header = isHeader(line.cells()) ? line : null;
                     isSummary =
@@ -159,13 +159,14 @@ public final class TableFile {
                     summaryLine = header.number();
                     header = line;
                     break;
-                } else if (NO_SALES.matcher(plain).matches()) {
+                } else if (OTHER_TABLE_TITLE.matcher(plain).matches()) {
                     break;
                 }
                 if (line.equals(header) && !isSummary && Headings.hasHeading(Field.DATE, line.cells())) {
-                    break; // a table with dates passes for totals only if its title says so
+                    break; // a table with dates is treated as a summary only if its title says so
                 }
-                closest = line.fault() == null && (closest == null || words(line.cells()) > words(closest))
+                closest = line.fault() == null
+                                && (closest == null || countTextCells(line.cells()) > countTextCells(closest))
                         ? line.cells()
                         : closest;
             }
@@ -179,15 +180,18 @@ public final class TableFile {
         return Optional.empty();
     }
 
-    /** Whether these headings begin the table of single sales, below a block of totals: it has dates, and more columns. */
+    /**
+     * Returns whether these headings begin the table of single sales, below a block of totals: it has dates, and more
+     * columns.
+     */
     private boolean isDetailHeader(List<String> cells, List<String> above) {
-        return words(cells) > words(above)
+        return countTextCells(cells) > countTextCells(above)
                 && cells.stream().noneMatch(cell -> cell.matches("[\\d\\W]*\\d[\\d\\W]*"))
                 && Headings.hasHeading(Field.DATE, cells)
                 && isHeader(cells);
     }
 
-    private static long words(List<String> cells) {
+    private static long countTextCells(List<String> cells) {
         return cells.stream()
                 .filter(cell -> !cell.isEmpty() && !TextNormalizer.hasDigit(cell, '0'))
                 .count();
@@ -199,8 +203,9 @@ public final class TableFile {
         answers.values().forEach(value -> labels.add(value.column()));
         for (String label : new LinkedHashSet<>(labels)) {
             content.limits().checkTime();
-            if (Labels.find(header, label) < 0) {
-                throw new UnusableFile("file-no-column", Answers.shown(label), listed(header)).withHeadings(header);
+            if (ColumnLabels.find(header, label) < 0) {
+                throw new UnusableFile("file-no-column", Answers.displayText(label), joinHeadings(header))
+                        .withHeadings(header);
             }
         }
         Columns found = new Columns(header, withNewNames(header), answers.columns());
@@ -208,39 +213,42 @@ public final class TableFile {
             throw found.refusal().get();
         }
         if (!requiredFields.stream().allMatch(found::has)) {
-            throw noHeader(Optional.of(header));
+            throw missingHeaderError(Optional.of(header));
         }
         return found;
     }
 
     /**
-     * Returns the readings of the headings from which earlier imports of this file may have their generated ids. The first one does not
-     * depend on the answers, unless they say which column has ids of its own. A second one is that of release 0.3 after a user had given
-     * the answers by renaming the columns, in the file or on the page.
+     * Returns the interpretations of the headings that earlier imports of this file may have used to generate ids. The
+     * first ignores the user's answers, except an answer that selects the id column. The second, if it differs, matches
+     * release 0.3, where users gave answers by renaming columns in the file or on the import page.
      */
     public List<Columns> columnsForIds() {
         List<String> header = columns.header();
         List<String> names = new ArrayList<>(withNewNames(header));
-        List<Integer> ownIds = new Columns(header, names, List.of()).indexes(Field.ID);
-        if (!ownIds.equals(columns.indexes(Field.ID))) {
+        List<Integer> suppliedIds = new Columns(header, names, List.of()).indexes(Field.ID);
+        if (!suppliedIds.equals(columns.indexes(Field.ID))) {
             rename(names, Field.ID);
         }
         List<String> plain = List.copyOf(names);
-        answers.columns().forEach(answer -> names.set(Labels.find(header, answer.label()), ""));
-        Field.OF_IDS.stream().filter(columns::isAnswered).forEach(field -> rename(names, field));
+        answers.columns().forEach(answer -> names.set(ColumnLabels.find(header, answer.label()), ""));
+        Field.ID_FIELDS.stream().filter(columns::isAnswered).forEach(field -> rename(names, field));
         return Stream.of(plain, names)
                 .distinct()
                 .map(each -> new Columns(header, each, List.of()))
                 .toList();
     }
 
-    /** Gives the columns of a field its first name, and takes that from all others. */
+    /**
+     * Renames the columns of a field to the field's primary name, and blanks any other heading that would match the
+     * field.
+     */
     private void rename(List<String> names, Field field) {
         new Columns(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
         columns.indexes(field).forEach(index -> names.set(index, field.name()));
     }
 
-    /** Whether this is the line that tells Excel the separator, such as {@code sep=;}. */
+    /** Returns whether this is the line that tells Excel the separator, such as {@code sep=;}. */
     public static boolean isSeparatorLine(Table.Line line) {
         return line.text().length() < 7 && line.text().matches("(?i)\\W?sep=.?");
     }
@@ -254,11 +262,12 @@ public final class TableFile {
         return answers.columns().stream()
                 .filter(answer -> answer.role() == field)
                 .anyMatch(answer -> {
-                    int index = Labels.find(cells, answer.label());
-                    // a number fits any line, also a title
+                    int index = ColumnLabels.find(cells, answer.label());
+                    // A column number such as #3 matches any line, so make sure that this line is not a title.
                     return index >= 0
                             && (!answer.label().startsWith("#")
-                                    || (words(cells) > 1 && !cells.get(index).isEmpty()));
+                                    || (countTextCells(cells) > 1
+                                            && !cells.get(index).isEmpty()));
                 });
     }
 
@@ -266,15 +275,15 @@ public final class TableFile {
         return cells.stream().map(cell -> renamed.getOrDefault(cell, cell)).toList();
     }
 
-    private UnusableFile noHeader(Optional<List<String>> closest) {
+    private UnusableFile missingHeaderError(Optional<List<String>> closest) {
         if (closest.isEmpty()) {
             return new UnusableFile("file-empty");
         }
         String more = sheets.size() > 1 ? " (--sheet: " + String.join(", ", sheets) + ")" : "";
-        return new UnusableFile("file-header", listed(closest.get()) + more).withHeadings(closest.get());
+        return new UnusableFile("file-header", joinHeadings(closest.get()) + more).withHeadings(closest.get());
     }
 
-    private static String listed(List<String> header) {
+    private static String joinHeadings(List<String> header) {
         String found = String.join(
                 ", ", header.stream().filter(name -> !name.isEmpty()).toList());
         return found.length() > 500 ? found.substring(0, 500) + "..." : found;
@@ -327,12 +336,12 @@ public final class TableFile {
         return sheets.size() > 1 ? Optional.of(sheet) : Optional.empty();
     }
 
-    /** Whether semicolons separate the fields, as spreadsheets write it in countries with decimal commas. */
+    /** Returns whether semicolons separate the fields, as spreadsheets write it in countries with decimal commas. */
     public boolean hasSemicolons() {
         return sheet == null && separator == ';';
     }
 
-    /** Whether commas separate the fields, so that a decimal comma splits an amount. */
+    /** Returns whether commas separate the fields, so that a decimal comma splits an amount. */
     public boolean hasCommas() {
         return sheet == null && separator == ',';
     }
@@ -341,12 +350,12 @@ public final class TableFile {
         return sheet != null;
     }
 
-    /** Whether spreadsheets need a byte-order mark to read lines copied from this file. */
+    /** Returns whether spreadsheets need a byte-order mark to read lines copied from this file. */
     public boolean needsByteOrderMark() {
         return hasByteOrderMark || !StandardCharsets.UTF_8.equals(charset);
     }
 
-    /** Whether serial numbers of dates count from 1904. */
+    /** Returns whether serial numbers of dates count from 1904. */
     public boolean uses1904Dates() {
         return uses1904Dates;
     }

@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 
 /** Normalizes texts for comparisons that ignore accents and case. */
 public final class TextNormalizer {
-    /** No name, heading or kind of entry is longer. The limit bounds the time of every pattern that is tried on the result. */
+    /**
+     * The maximum length of a name, heading or entry type. The limit bounds the time of regular expressions applied to
+     * the result.
+     */
     private static final int MAX_LENGTH = 300;
 
     private static final Pattern MARKS = Pattern.compile("\\p{M}+");
@@ -18,16 +21,16 @@ public final class TextNormalizer {
      * replaced.
      */
     public static String normalize(String text) {
-        String start = beginning(text);
+        String start = truncate(text);
         if (!isAscii(start)) {
-            start = beginning(MARKS.matcher(Normalizer.normalize(start, Normalizer.Form.NFKD))
+            start = truncate(MARKS.matcher(Normalizer.normalize(start, Normalizer.Form.NFKD))
                     .replaceAll(""));
         }
         return start.toLowerCase(Locale.ROOT);
     }
 
-    /** Returns as much of a text as can be a name or a title. */
-    public static String beginning(String text) {
+    /** Truncates a text to the maximum length of a name or title. */
+    public static String truncate(String text) {
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) : text;
     }
 
@@ -44,7 +47,7 @@ public final class TextNormalizer {
         return true;
     }
 
-    /** Whether a text has a digit of at least this value. */
+    /** Returns whether a text contains a digit from {@code least} to 9. Pass '1' to look for a non-zero number. */
     public static boolean hasDigit(String text, char least) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) >= least && text.charAt(i) <= '9') {

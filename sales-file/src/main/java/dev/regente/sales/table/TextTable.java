@@ -10,11 +10,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * A table of text with separators between the fields. This class splits the lines itself, and not the CSV library, so that a missing
- * closing quote costs one line and not the rest of the file.
+ * Reads a table from delimited text such as CSV. It splits the text into lines itself, instead of leaving that to the
+ * CSV library, so that a missing closing quote invalidates one line and not the rest of the file.
  */
 final class TextTable implements Table {
-    /** In characters; a longer line is not a line of a table. */
+    /** The maximum length of a line in characters. Longer lines are reported as invalid. */
     private static final int MAX_LINE_LENGTH = 2_000;
 
     private static final int MAX_QUOTED_LINES = 50;
@@ -57,7 +57,7 @@ final class TextTable implements Table {
         }
         number++;
         limits.checkLine(++records);
-        String plain = withoutMark(text);
+        String plain = stripByteOrderMark(text);
         String mark = number > 1 && plain.length() < text.length() ? "\uFEFF" : "";
         text = withoutJoinedHeader(plain);
         if (text.length() > MAX_LINE_LENGTH) {
@@ -72,14 +72,20 @@ final class TextTable implements Table {
         return new Line(number, incomplete ? List.of() : cells, mark + text, incomplete ? "line-cut" : null);
     }
 
-    /** Removes the byte-order mark or, of a file joined to one in Windows-1252, the letters that it becomes there. */
-    private static String withoutMark(String text) {
+    /**
+     * Removes a leading byte-order mark or DOS end-of-file character. In concatenated files read as Windows-1252, the
+     * mark appears as three letters.
+     */
+    private static String stripByteOrderMark(String text) {
         return text.startsWith("\uFEFF") || text.startsWith("\u001A")
                 ? text.substring(1)
                 : text.startsWith("\u00EF\u00BB\u00BF") ? text.substring(3) : text;
     }
 
-    /** Cuts off the headings of a file that was joined to a last line without a line break. */
+    /**
+     * Removes headings from the end of a line. They appear there when files were concatenated and the first had no
+     * final line break.
+     */
     private String withoutJoinedHeader(String text) {
         int joined = header.isEmpty() || !text.endsWith(header) ? 0 : text.length() - header.length();
         return joined == 0 ? text : text.substring(0, joined).replace("\uFEFF", "");
@@ -106,7 +112,7 @@ final class TextTable implements Table {
             try {
                 cells = csv.ofSingleCsvRecord(record + separator + END).getFields();
             } catch (CsvParseException e) {
-                return faulty(start, first, more, "line-quotes");
+                return rejectLine(start, first, more, "line-quotes");
             }
             if (cells.get(cells.size() - 1).equals(END)) {
                 number += more.size();
@@ -120,20 +126,20 @@ final class TextTable implements Table {
             }
             String next = more.size() < MAX_QUOTED_LINES && record.length() <= MAX_LINE_LENGTH ? readLine() : null;
             if (next == null) {
-                return faulty(start, first, more, "line-open-quote");
+                return rejectLine(start, first, more, "line-open-quote");
             }
             more.add(next);
             int quote = next.indexOf('"');
             boolean closesQuote = quote > 0 && quote < next.indexOf(separator);
             if (width > 2 && !closesQuote && split(next).size() >= width) {
                 // the next line is complete by itself, so the closing quote is missing
-                return faulty(start, first, more, "line-open-quote");
+                return rejectLine(start, first, more, "line-open-quote");
             }
             record += "\n" + next;
         }
     }
 
-    private Line faulty(int start, String text, List<String> more, String fault) {
+    private Line rejectLine(int start, String text, List<String> more, String fault) {
         for (int i = more.size() - 1; i >= 0; i--) {
             pushedBack.addFirst(more.get(i));
         }

@@ -3,12 +3,15 @@ package dev.regente.sales.table;
 import java.io.IOException;
 import java.util.List;
 
-/** Thrown when a whole file cannot be read. The message says why, and what to do. */
+/**
+ * Thrown when a file cannot be imported at all. The client and the web page turn {@link #reason} and {@link #arguments}
+ * into a message in the user's language.
+ */
 public final class UnusableFile extends IOException {
     private final String reason;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();
-    private transient List<Doubt> doubts = List.of();
+    private transient List<ImportQuestion> questions = List.of();
 
     /**
      * @param reason the key of the message, {@code problem.KEY} in the view's bundles
@@ -32,13 +35,13 @@ public final class UnusableFile extends IOException {
     }
 
     /** Adds the questions whose answers make the file usable. */
-    public UnusableFile withDoubts(List<Doubt> found) {
-        doubts = List.copyOf(found);
+    public UnusableFile withQuestions(List<ImportQuestion> found) {
+        questions = List.copyOf(found);
         return this;
     }
 
-    public List<Doubt> doubts() {
-        return doubts;
+    public List<ImportQuestion> questions() {
+        return questions;
     }
 
     public String reason() {

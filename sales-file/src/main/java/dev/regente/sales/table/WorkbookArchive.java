@@ -27,7 +27,10 @@ final class WorkbookArchive implements Closeable {
     private static final int MAX_DIRECTORY_BYTES = 1 << 20;
     private static final int MAX_DIRECTORY_FIELD_BYTES = 4_096;
 
-    /** For one tag, text or comment. The longest text of a cell fits, even if each character is escaped. */
+    /**
+     * The maximum size of one tag, text or comment. The longest possible cell text fits, even if every character is
+     * escaped.
+     */
     private static final int MAX_TOKEN_BYTES = 512 << 10;
 
     private static final int MAX_DEPTH = 64;
@@ -103,7 +106,7 @@ final class WorkbookArchive implements Closeable {
         zip.close();
     }
 
-    /** Counts what is unpacked, since the sizes in an archive's directory may be false. */
+    /** Limits the bytes actually decompressed, because the sizes in an archive's directory may be false. */
     private final class SizeLimit extends InputStream {
         private final InputStream in;
         private int tokenBytes;
@@ -135,7 +138,10 @@ final class WorkbookArchive implements Closeable {
         }
     }
 
-    /** Bounds the directory of an archive, which the ZIP parser keeps in memory. Many of its entries can name the same bytes. */
+    /**
+     * Limits the size of the archive's directory, which the ZIP parser keeps in memory. The file size is no bound,
+     * because many entries can refer to the same bytes.
+     */
     private static final class DirectoryLimit implements SeekableByteChannel {
         private final SeekableByteChannel channel;
         private boolean isDirectoryRead;

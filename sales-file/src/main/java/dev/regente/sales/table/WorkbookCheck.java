@@ -27,7 +27,7 @@ final class WorkbookCheck {
     /** The library compares each cell with all array formulas above it. */
     private static final int MAX_ARRAY_FORMULAS = 20_000;
 
-    /** The estimated bytes for a kept text, without its characters. */
+    /** The estimated memory overhead of one shared string, excluding its characters. */
     private static final int KEPT_TEXT_BYTES = 48;
 
     private static final int KEPT_ENTRY_BYTES = 200;
@@ -85,7 +85,7 @@ final class WorkbookCheck {
         if (isStart(xml, "Relationship")) {
             String id = attribute(xml, "Id");
             String target = attribute(xml, "Target");
-            keep(KEPT_ENTRY_BYTES, id.length() + folder.length() + target.length());
+            reserveMemory(KEPT_ENTRY_BYTES, id.length() + folder.length() + target.length());
             partsById.put(id, target.startsWith("/") ? target : folder + target);
         }
     }
@@ -93,11 +93,11 @@ final class WorkbookCheck {
     private void countString(XMLStreamReader xml) throws UnusableFile {
         if (isStart(xml, "si")) {
             strings++;
-            keep(KEPT_TEXT_BYTES, 0);
+            reserveMemory(KEPT_TEXT_BYTES, 0);
         } else if (isText(xml)) {
             textLength += xml.getTextLength();
             Limits.check("text", textLength, MAX_TEXT);
-            keep(0, xml.getTextLength());
+            reserveMemory(0, xml.getTextLength());
         } else if (xml.isEndElement() && xml.getLocalName().equals("si")) {
             textLength = 0;
         }
@@ -111,13 +111,13 @@ final class WorkbookCheck {
             for (int i = 0; i < xml.getAttributeCount(); i++) {
                 int length = xml.getAttributeValue(i).length();
                 Limits.check("name", length, MAX_NAME);
-                keep(0, length);
+                reserveMemory(0, length);
             }
-            keep(KEPT_ENTRY_BYTES, 0);
+            reserveMemory(KEPT_ENTRY_BYTES, 0);
         }
     }
 
-    private void keep(int bytes, int characters) throws UnusableFile {
+    private void reserveMemory(int bytes, int characters) throws UnusableFile {
         keptBytes += bytes + 2L * characters;
         Limits.check("kept", keptBytes, content.limits().keptBytes());
     }
@@ -132,7 +132,10 @@ final class WorkbookCheck {
         }
     }
 
-    /** The rows of a sheet. Each element must be in its place, so that a row ends here where it ends for the library. */
+    /**
+     * Validates the rows of a sheet. Elements must be nested correctly, so that this check and the library agree on
+     * where each row ends.
+     */
     private final class Sheet implements WorkbookArchive.Events {
         private final StringBuilder value = new StringBuilder();
         private boolean inRow;
@@ -212,7 +215,7 @@ final class WorkbookCheck {
             } else if (--depthInCell == 0) {
                 if (isFormulaKept) {
                     longestFormula = Math.max(longestFormula, childText);
-                    keep(KEPT_ENTRY_BYTES, childText);
+                    reserveMemory(KEPT_ENTRY_BYTES, childText);
                 }
                 if (value.length() > 0 && Integer.parseInt(value.toString()) >= Math.max(strings, 1)) {
                     throw new UnusableFile("file-workbook");

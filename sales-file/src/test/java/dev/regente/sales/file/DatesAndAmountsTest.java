@@ -2,8 +2,8 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -37,7 +37,7 @@ class DatesAndAmountsTest {
     void unambiguousDateIsParsed(String text) {
         LocalDate day = LocalDate.of(2026, 11, 2);
 
-        assertThat(Days.parseCell(text, false, ZoneId.systemDefault())).contains(new Days(day, day));
+        assertThat(ParsedDate.parseCell(text, false, ZoneId.systemDefault())).contains(new ParsedDate(day, day));
     }
 
     @ParameterizedTest
@@ -54,8 +54,8 @@ class DatesAndAmountsTest {
                 "2/11/2026 3:04 PM"
             })
     void ambiguousDateKeepsBothMeanings(String text) {
-        assertThat(Days.parseCell(text, false, ZoneId.systemDefault()))
-                .contains(new Days(LocalDate.of(2026, 11, 2), LocalDate.of(2026, 2, 11)));
+        assertThat(ParsedDate.parseCell(text, false, ZoneId.systemDefault()))
+                .contains(new ParsedDate(LocalDate.of(2026, 11, 2), LocalDate.of(2026, 2, 11)));
     }
 
     @ParameterizedTest
@@ -74,7 +74,7 @@ class DatesAndAmountsTest {
                 "14:35"
             })
     void otherTextIsNotADate(String text) {
-        assertThat(Days.parseCell(text, false, ZoneId.systemDefault())).isEmpty();
+        assertThat(ParsedDate.parseCell(text, false, ZoneId.systemDefault())).isEmpty();
     }
 
     @ParameterizedTest

@@ -7,7 +7,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One file of a resource that holds many, each after a line "== expected | what". */
+/**
+ * A sample file from a test resource that holds many samples, each after a line {@code == expected result |
+ * description}.
+ */
 record Export(String what, String expected, String text) {
     static List<Export> all(String resource) {
         try (InputStream in = Export.class.getResourceAsStream(resource)) {

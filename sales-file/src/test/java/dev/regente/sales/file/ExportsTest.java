@@ -3,9 +3,12 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.Place;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.Limits;
 import dev.regente.sales.table.UnusableFile;
 import java.math.BigDecimal;
@@ -36,7 +39,7 @@ class ExportsTest {
         return text.replace('/', '\n').getBytes(StandardCharsets.UTF_8);
     }
 
-    private static List<String> sums(List<Doubt.Choice> choices) {
+    private static List<String> sums(List<ImportQuestion.Choice> choices) {
         return choices.stream()
                 .map(choice -> choice.text() + " " + choice.lines() + " " + choice.sum())
                 .toList();
@@ -59,10 +62,10 @@ class ExportsTest {
     void columnInCentsThatUserChoosesIsReadAsCents() throws Exception {
         byte[] file = file("data;valor_centavos;item/2026-03-01;1990;Pão/2026-03-02;500;Café");
         Map<String, String> chosen = Map.of("valor_centavos", "valor");
-        SalesFile.Hints hints =
-                new SalesFile.Hints(null, null, null, "centro", null, ZoneId.of("UTC"), chosen, Answers.NONE);
+        ImportOptions options =
+                new ImportOptions(null, null, null, "centro", null, ZoneId.of("UTC"), chosen, Answers.NONE);
 
-        assertThat(Upload.check(file, hints).result()).isEqualTo("2 sales, 24.90");
+        assertThat(Upload.check(file, options).result()).isEqualTo("2 sales, 24.90");
         assertThat(Upload.result(file, List.of("column=amount=valor_centavos"))).isEqualTo("2 sales, 24.90");
     }
 
@@ -70,8 +73,8 @@ class ExportsTest {
     void fileInDoubtGivesNoSalesButCountsSumsAndAnswers() throws Exception {
         Upload upload = Upload.check(file(KINDS), List.of());
 
-        assertThatThrownBy(upload::rows).hasMessageContaining(SalesFile.IN_DOUBT);
-        assertThat(sums(upload.file().doubts().get(0).choices())).containsExactly("Venda 2 120.00", "Bônus 1 5.00");
+        assertThatThrownBy(upload::rows).hasMessageContaining(SalesFile.NEEDS_ANSWERS);
+        assertThat(sums(upload.file().questions().get(0).choices())).containsExactly("Venda 2 120.00", "Bônus 1 5.00");
         assertThat(upload.offeredAnswers()).containsExactly("sale=Tipo=Bônus", "return=Tipo=Bônus", "skip=Tipo=Bônus");
     }
 
@@ -103,7 +106,7 @@ class ExportsTest {
         assertThatThrownBy(() -> sales.requireTotal(new BigDecimal("31")))
                 .isInstanceOfSatisfying(
                         UnusableFile.class,
-                        e -> assertThat(sums(e.doubts().get(0).choices())).containsExactly("Total × Qtd 2 31.00"));
+                        e -> assertThat(sums(e.questions().get(0).choices())).containsExactly("Total × Qtd 2 31.00"));
     }
 
     @Test
@@ -111,11 +114,11 @@ class ExportsTest {
         FileContent content = FileContent.of(file("Produto;Valor/Pão;4,00"), Limits.ofUpload(Duration.ofMinutes(5)));
         Catalog one = Catalog.of(List.of(new Place("sul", "Praça Sul")), List.of());
 
-        FileSummary summary = SalesFile.open(content, SalesFile.Hints.NONE, one)
+        FileSummary summary = SalesFile.open(content, ImportOptions.NONE, one)
                 .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
 
         assertThat(summary.stores()).containsOnlyKeys("sul");
-        assertThatThrownBy(() -> SalesFile.open(content, SalesFile.Hints.NONE, Upload.STORES))
+        assertThatThrownBy(() -> SalesFile.open(content, ImportOptions.NONE, Upload.STORES))
                 .hasMessageContaining("file-header");
     }
 
@@ -149,7 +152,7 @@ class ExportsTest {
     void twoKnownColumnsOfAmountsAreShownWithTheirSums() {
         assertThatThrownBy(() -> Upload.check(file("Valor bruto;Valor líquido/10,00;9,00/20,00;18,00"), List.of()))
                 .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(
-                                sums(e.doubts().get(0).choices()))
+                                sums(e.questions().get(0).choices()))
                         .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
     }
 
@@ -164,14 +167,14 @@ class ExportsTest {
         assertThatThrownBy(() -> Upload.check(file(text), List.of()))
                 .isInstanceOfSatisfying(
                         UnusableFile.class,
-                        e -> assertThat(sums(e.doubts().get(0).choices())).containsExactly(choices.split(", ")));
+                        e -> assertThat(sums(e.questions().get(0).choices())).containsExactly(choices.split(", ")));
     }
 
     @Test
     void unknownStoreIsOfferedTheGivenOne() throws Exception {
         Upload upload = Upload.check(file("Store;Gross sales;Net sales/Bakery;6,00;6,00/sul;1,00;1,00"), List.of());
 
-        assertThat(sums(upload.file().doubts().get(0).choices())).containsExactly("Bakery 1 6.00");
+        assertThat(sums(upload.file().questions().get(0).choices())).containsExactly("Bakery 1 6.00");
         assertThat(upload.offeredAnswers()).containsExactly("store-name=Bakery=centro");
     }
 
@@ -202,8 +205,8 @@ class ExportsTest {
 
         sales.requireTotal(new BigDecimal("80"));
         assertThatThrownBy(() -> sales.requireTotal(expected))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.doubts().stream()
-                                .flatMap(doubt -> doubt.choices().stream())
+                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.questions().stream()
+                                .flatMap(question -> question.choices().stream())
                                 .map(choice -> choice.text() + " " + choice.answers())
                                 .collect(Collectors.joining(", ")))
                         .isEqualTo(causes));

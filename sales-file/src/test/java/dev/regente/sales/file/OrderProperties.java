@@ -3,7 +3,7 @@ package dev.regente.sales.file;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -109,12 +109,12 @@ class OrderProperties {
         List<String> answers = List.of();
         for (Upload before = Upload.check(file, answers); ; before = Upload.check(file, answers)) {
             List<String> offered = new ArrayList<>();
-            for (Doubt doubt : before.file().doubts()) {
-                assertThat(doubt.choices()).anyMatch(choice -> choice.lines() > 0);
-                for (Doubt.Choice choice : doubt.choices()) {
+            for (ImportQuestion question : before.file().questions()) {
+                assertThat(question.choices()).anyMatch(choice -> choice.lines() > 0);
+                for (ImportQuestion.Choice choice : question.choices()) {
                     for (String answer : choice.answers()) {
                         offered.add(answer);
-                        assertKeepsItsWord(file, answers, before, doubt, choice, answer);
+                        assertKeepsItsWord(file, answers, before, question, choice, answer);
                     }
                 }
             }
@@ -133,13 +133,18 @@ class OrderProperties {
     }
 
     private static void assertKeepsItsWord(
-            byte[] file, List<String> answers, Upload before, Doubt doubt, Doubt.Choice choice, String answer)
+            byte[] file,
+            List<String> answers,
+            Upload before,
+            ImportQuestion question,
+            ImportQuestion.Choice choice,
+            String answer)
             throws IOException {
         BigDecimal after =
                 Upload.check(file, and(answers, answer)).summary().all().total();
         BigDecimal now = before.summary().all().total();
         String what = answer + " after " + answers + " for\n" + new String(file, UTF_8);
-        if (doubt.kind() != Doubt.Kind.VALUES) {
+        if (question.kind() != ImportQuestion.Kind.VALUES) {
             assertThat(after).as(what).isEqualByComparingTo(choice.sum());
         } else if (before.summary().badCount() == 0 && !answer.startsWith("return=")) {
             assertThat(after)
@@ -180,8 +185,8 @@ class OrderProperties {
             upload.file().requireTotal(paid);
             assertThat(recorded(upload)).isEqualByComparingTo(paid);
         } catch (UnusableFile e) {
-            List<String> offered = e.doubts().stream()
-                    .flatMap(doubt -> doubt.choices().stream())
+            List<String> offered = e.questions().stream()
+                    .flatMap(question -> question.choices().stream())
                     .flatMap(choice -> choice.answers().stream())
                     .toList();
             assertThat(paid.signum() == 0 || offered.contains("skip=Status=Pending"))

@@ -2,6 +2,8 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.Answers;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -55,8 +57,7 @@ class ReleasedIdsTest {
     }
 
     /** The servers after one import. */
-    private record Imported(UUID id, List<SalesFile.Row> rows, boolean voided)
-            implements RecordedSales<RuntimeException> {
+    private record Imported(UUID id, List<SaleRow> rows, boolean voided) implements RecordedSales<RuntimeException> {
         @Override
         public boolean hasSale(String sale) {
             return rows.stream().anyMatch(row -> row.id().equals(sale));
@@ -74,7 +75,7 @@ class ReleasedIdsTest {
         }
     }
 
-    private static List<SalesFile.Row> toRecord(Upload earlier, boolean voided, Upload again) throws Exception {
+    private static List<SaleRow> toRecord(Upload earlier, boolean voided, Upload again) throws Exception {
         DuplicateFinder duplicates = again.summary().duplicates();
         Imported servers = new Imported(earlier.file().id(), earlier.rows(), voided);
         duplicates.compare(servers, again.file(), "a.csv", again.summary().stores(), false);
@@ -107,9 +108,9 @@ class ReleasedIdsTest {
         Upload wrong = Upload.check(NET_AND_GROSS, List.of(Answers.GUESS));
         Upload again = Upload.check(NET_AND_GROSS, GROSS);
 
-        List<SalesFile.Row> rows = toRecord(wrong, true, again);
+        List<SaleRow> rows = toRecord(wrong, true, again);
 
-        assertThat(rows).extracting(SalesFile.Row::amount).containsExactly("100.00", "200.00");
+        assertThat(rows).extracting(SaleRow::amount).containsExactly("100.00", "200.00");
         assertThat(rows).noneMatch(row -> SalesFile.isGenerated(row.id()));
         assertThat(again.summary().duplicates().importId(again.file()))
                 .isNotEqualTo(wrong.file().id());
@@ -121,7 +122,7 @@ class ReleasedIdsTest {
         Map<String, String> names = Map.of("Cobrado XP", "amount", "Valor", "");
         Upload renamed = Upload.check(
                 NET_AND_GROSS,
-                new SalesFile.Hints(null, null, null, "centro", null, Upload.HINTS.zone(), names, Answers.NONE));
+                new ImportOptions(null, null, null, "centro", null, Upload.HINTS.zone(), names, Answers.NONE));
 
         assertThat(toRecord(renamed, false, Upload.check(NET_AND_GROSS, GROSS))).isEmpty();
     }

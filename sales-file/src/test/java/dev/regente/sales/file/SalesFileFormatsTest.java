@@ -3,6 +3,12 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
 import dev.regente.sales.table.UnusableFile;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -30,14 +36,14 @@ class SalesFileFormatsTest {
     private Path directory;
 
     /** The result of reading a file. A sale is written as date, store, seller and amount. */
-    private static final class ReadSales implements SalesFile.Visitor<RuntimeException> {
+    private static final class ReadSales implements SaleVisitor<RuntimeException> {
         private final List<String> sales = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private final List<BadLine> bad = new ArrayList<>();
         private final List<String> texts = new ArrayList<>();
 
         @Override
-        public void sale(SalesFile.Row row) {
+        public void sale(SaleRow row) {
             sales.add(row.date() + " " + row.store() + " " + row.seller() + " " + row.amount());
             texts.add(row.product() + "|" + row.note());
         }
@@ -59,7 +65,7 @@ class SalesFileFormatsTest {
     }
 
     private static ReadSales read(Path file) throws Exception {
-        return SalesFile.open(file, SalesFile.Hints.NONE, KNOWN).check(ReadSales::new);
+        return SalesFile.open(file, ImportOptions.NONE, KNOWN).check(ReadSales::new);
     }
 
     /** A slash stands for a line break. */
@@ -273,6 +279,6 @@ class SalesFileFormatsTest {
     void idsOfLinesAreStable(String text, String ids) throws Exception {
         Path file = Files.writeString(directory.resolve("old.csv"), text.replace('/', '\n'));
 
-        assertThat(WholeFile.read(file).rows()).extracting(SalesFile.Row::id).contains(ids.split(" "));
+        assertThat(WholeFile.read(file).rows()).extracting(SaleRow::id).contains(ids.split(" "));
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
 import dev.regente.sales.table.UnusableFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -102,10 +102,11 @@ class SalesFileFuzz {
     @MethodSource("cells")
     @FuzzTest(maxDuration = "2m")
     void date(byte[] cell) {
-        Days.parseCell(Days.inUtc(text(cell)), false, ZoneOffset.ofHours(-3)).ifPresent(days -> {
-            assertThat(days.in(Days.Order.DAY_FIRST).or(() -> days.in(Days.Order.MONTH_FIRST)))
-                    .hasValueSatisfying(day -> assertThat(day.getYear()).isBetween(1899, 2200));
-        });
+        ParsedDate.parseCell(ParsedDate.inUtc(text(cell)), false, ZoneOffset.ofHours(-3))
+                .ifPresent(days -> {
+                    assertThat(days.in(ParsedDate.Order.DAY_FIRST).or(() -> days.in(ParsedDate.Order.MONTH_FIRST)))
+                            .hasValueSatisfying(day -> assertThat(day.getYear()).isBetween(1899, 2200));
+                });
     }
 
     private static String text(byte[] bytes) {

@@ -2,9 +2,10 @@ package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.text.DecimalFormat;
@@ -27,7 +28,10 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
 import net.jqwik.api.statistics.Statistics;
 
-/** What is written in any usual form is read back, and a file either asks or has the right sum. */
+/**
+ * Property tests: sales written in any common format are read back unchanged, and a file either raises a question or
+ * has the right total.
+ */
 class SalesFileProperties {
     private static final String SEED = "7";
     private static final LocalDate FIRST = LocalDate.of(2024, 1, 1);
@@ -91,7 +95,8 @@ class SalesFileProperties {
         String written = DateTimeFormatter.ofPattern(form, portuguese ? Locale.forLanguageTag("pt-BR") : Locale.US)
                 .format(day);
 
-        assertThat(Days.parseCell(written, false, ZoneOffset.UTC).flatMap(read -> read.in(Days.Order.DAY_FIRST)))
+        assertThat(ParsedDate.parseCell(written, false, ZoneOffset.UTC)
+                        .flatMap(read -> read.in(ParsedDate.Order.DAY_FIRST)))
                 .as(written)
                 .contains(day);
     }
@@ -107,7 +112,7 @@ class SalesFileProperties {
             Upload upload = Upload.check(file(separator, lines(sales)), List.of());
 
             assertThat(upload.result()).isEqualTo(expected(sales));
-            List<String> own = upload.rows().stream().map(SalesFile.Row::id).toList();
+            List<String> own = upload.rows().stream().map(SaleRow::id).toList();
             assertThat(own).doesNotHaveDuplicates().isEqualTo(ids == null ? own : ids);
             ids = own;
         }
@@ -144,8 +149,8 @@ class SalesFileProperties {
         List<List<String>> lines = lines(sales);
         lines.get(0).add(heading);
         for (List<String> line : lines.subList(1, lines.size())) {
-            long cents = Survey.cents(new BigDecimal(line.get(2)));
-            line.add(line.set(2, Survey.amount(cents - cents * percent / 100).toPlainString()));
+            long cents = Money.toCents(new BigDecimal(line.get(2)));
+            line.add(line.set(2, Money.fromCents(cents - cents * percent / 100).toPlainString()));
         }
         byte[] file = file(";", lines);
 
@@ -157,7 +162,7 @@ class SalesFileProperties {
     }
 
     private static Map<Integer, String> ids(Upload upload) throws Exception {
-        return upload.rows().stream().collect(Collectors.toMap(SalesFile.Row::line, SalesFile.Row::id));
+        return upload.rows().stream().collect(Collectors.toMap(SaleRow::line, SaleRow::id));
     }
 
     private static String expected(List<Sale> sales) {

@@ -3,6 +3,8 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,22 +27,22 @@ class SalesFileTest {
         return WholeFile.read(file);
     }
 
-    private List<SalesFile.Row> readValidRows(String text) throws IOException {
+    private List<SaleRow> readValidRows(String text) throws IOException {
         WholeFile content = readFile(text);
         assertThat(content.bad()).isEmpty();
         return content.rows();
     }
 
-    private static List<String> ids(List<SalesFile.Row> rows) {
-        return rows.stream().map(SalesFile.Row::id).toList();
+    private static List<String> ids(List<SaleRow> rows) {
+        return rows.stream().map(SaleRow::id).toList();
     }
 
     @Test
     void columnsMayHaveAnyOrderAndFieldsMayHaveQuotes() throws Exception {
-        List<SalesFile.Row> rows = readValidRows(
+        List<SaleRow> rows = readValidRows(
                 "\uFEFFDate,Amount,Store,Note,Other\n2023-01-31,\"199,90\",\"a \"\"b\"\"\",\"x, y\",1\n\n,5.00, s2 ,,\n01/02/2023,1,s3,,\n");
 
-        assertThat(rows).extracting(SalesFile.Row::line).containsExactly(2, 4, 5);
+        assertThat(rows).extracting(SaleRow::line).containsExactly(2, 4, 5);
         assertThat(rows.get(0).store()).isEqualTo("a \"b\"");
         assertThat(rows.get(0).amount()).isEqualTo("199.90");
         assertThat(rows.get(0).date()).isEqualTo("2023-01-31");
@@ -76,11 +78,11 @@ class SalesFileTest {
                 "Date\tStore\tAmount\n2023-06-01\ts1\t1,234.50\n\ts2\t5\n",
             })
     void fileSavedAgainBySpreadsheetKeepsItsIds(String text) throws Exception {
-        List<SalesFile.Row> original = readValidRows("store,amount,date\ns1,1234.50,2023-06-01\ns2,5.00,\n");
-        List<SalesFile.Row> saved = readValidRows(text);
+        List<SaleRow> original = readValidRows("store,amount,date\ns1,1234.50,2023-06-01\ns2,5.00,\n");
+        List<SaleRow> saved = readValidRows(text);
 
         assertThat(ids(saved)).isEqualTo(ids(original));
-        assertThat(saved).extracting(SalesFile.Row::amount).containsExactly("1234.50", "5.00");
+        assertThat(saved).extracting(SaleRow::amount).containsExactly("1234.50", "5.00");
         assertThat(saved.get(0).date()).isEqualTo("2023-06-01");
     }
 
@@ -89,7 +91,7 @@ class SalesFileTest {
         Path file = directory.resolve("unicode.txt");
         Files.write(file, "\uFEFFloja\tvalor\tnota\r\ns1\t5,00\tp\u00e3o\r\n".getBytes(StandardCharsets.UTF_16LE));
 
-        SalesFile.Row row = WholeFile.read(file).rows().get(0);
+        SaleRow row = WholeFile.read(file).rows().get(0);
 
         assertThat(row.note()).isEqualTo("p\u00e3o");
         assertThat(row.store()).isEqualTo("s1");
@@ -132,7 +134,7 @@ class SalesFileTest {
     void invalidLineIsReportedAndOthersAreRead(String line, String reason, String detail) throws Exception {
         WholeFile content = readFile("store,amount\ns1,1.00\n" + line + "\ns1,2.00\n");
 
-        assertThat(content.rows()).extracting(SalesFile.Row::line).containsExactly(2, 4);
+        assertThat(content.rows()).extracting(SaleRow::line).containsExactly(2, 4);
         assertThat(content.bad()).hasSize(1);
         BadLine bad = content.bad().get(0);
         assertThat(bad.line()).isEqualTo(3);

@@ -1,8 +1,12 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.Limits;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
@@ -11,20 +15,20 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A file that was checked within the limits of an upload. Lines without a store are of the store "centro". */
+/** A test file that was checked with the limits of an upload. Lines without a store belong to the store "centro". */
 record Upload(SalesFile file, FileSummary summary) {
     static final Catalog STORES =
             Catalog.of(List.of(new Place("centro", "Loja do Centro"), new Place("sul", "Praça Sul")), List.of());
 
-    static final SalesFile.Hints HINTS = new SalesFile.Hints(null, null, null, "centro", null);
+    static final ImportOptions HINTS = new ImportOptions(null, null, null, "centro", null);
 
     static Upload check(byte[] bytes, List<String> answers) throws IOException {
         return check(bytes, HINTS.with(Answers.NONE.and(answers)));
     }
 
     /** The deadline only ends a test that hangs. */
-    static Upload check(byte[] bytes, SalesFile.Hints hints) throws IOException {
-        SalesFile file = SalesFile.open(FileContent.of(bytes, Limits.ofUpload(Duration.ofMinutes(5))), hints, STORES);
+    static Upload check(byte[] bytes, ImportOptions options) throws IOException {
+        SalesFile file = SalesFile.open(FileContent.of(bytes, Limits.ofUpload(Duration.ofMinutes(5))), options, STORES);
         return new Upload(file, file.check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {})));
     }
 
@@ -44,22 +48,22 @@ record Upload(SalesFile file, FileSummary summary) {
             return "line " + summary.bad().get(0).line() + " "
                     + summary.bad().get(0).reason();
         }
-        if (!file.doubts().isEmpty()) {
-            Doubt first = file.doubts().get(0);
+        if (!file.questions().isEmpty()) {
+            ImportQuestion first = file.questions().get(0);
             return ((first.stops() ? "asks " : "mentions ") + first.kind().word() + " " + first.column()).strip();
         }
         return summary.all().count() + " sales, " + summary.all().total();
     }
 
     List<String> offeredAnswers() {
-        return file.doubts().stream()
-                .flatMap(doubt -> doubt.choices().stream())
+        return file.questions().stream()
+                .flatMap(question -> question.choices().stream())
                 .flatMap(choice -> choice.answers().stream())
                 .toList();
     }
 
-    List<SalesFile.Row> rows() throws IOException {
-        List<SalesFile.Row> rows = new ArrayList<>();
+    List<SaleRow> rows() throws IOException {
+        List<SaleRow> rows = new ArrayList<>();
         file.<RuntimeException>read(rows::add);
         return rows;
     }

@@ -1,5 +1,10 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,13 +16,13 @@ import java.util.List;
  * @param header the line with the names of the columns
  * @param bad the invalid lines
  */
-record WholeFile(String header, List<SalesFile.Row> rows, List<BadLine> bad) {
+record WholeFile(String header, List<SaleRow> rows, List<BadLine> bad) {
     /** Reads a file. */
     static WholeFile read(Path path) throws IOException {
         WholeFile found = new WholeFile(null, new ArrayList<>(), new ArrayList<>());
-        SalesFile.Visitor<RuntimeException> visitor = new SalesFile.Visitor<>() {
+        SaleVisitor<RuntimeException> visitor = new SaleVisitor<>() {
             @Override
-            public void sale(SalesFile.Row row) {
+            public void sale(SaleRow row) {
                 found.rows.add(row);
             }
 
@@ -31,7 +36,7 @@ record WholeFile(String header, List<SalesFile.Row> rows, List<BadLine> bad) {
                 // not needed here
             }
         };
-        SalesFile file = SalesFile.open(path, SalesFile.Hints.NONE, Catalog.acceptingAll());
+        SalesFile file = SalesFile.open(path, ImportOptions.NONE, Catalog.acceptingAll());
         file.check(() -> visitor);
         found.rows.clear();
         found.bad.clear();

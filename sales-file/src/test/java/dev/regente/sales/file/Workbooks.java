@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-/** Makes workbooks from XML, so that they can have what no spreadsheet writes. */
+/** Builds workbooks from raw XML, so that tests can create content that no spreadsheet program would write. */
 final class Workbooks {
     static final String HEADINGS =
             "<row><c t='inlineStr'><is><t>valor</t></is></c><c t='inlineStr'><is><t>x</t></is></c></row>";

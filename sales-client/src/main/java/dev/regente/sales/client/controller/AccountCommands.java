@@ -5,7 +5,7 @@ import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.Session;
 import dev.regente.sales.client.view.Terminal;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

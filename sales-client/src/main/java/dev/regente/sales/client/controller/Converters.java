@@ -14,7 +14,7 @@ import picocli.CommandLine.TypeConversionException;
 final class Converters {
     private Converters() {}
 
-    /** A date: 31/01/2023, 31012023 or 2023-01-31. */
+    /** Converts a date such as 31/01/2023, 31012023 or 2023-01-31 to ISO format. */
     static final class Day implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
@@ -22,7 +22,7 @@ final class Converters {
         }
     }
 
-    /** A CPF, with or without its punctuation. */
+    /** Removes the punctuation from a CPF, the Brazilian taxpayer number that identifies a user. */
     static final class Cpf implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
@@ -31,7 +31,10 @@ final class Converters {
         }
     }
 
-    /** A CNPJ, with or without its punctuation; its first twelve characters may be letters. */
+    /**
+     * Removes the punctuation from a CNPJ, the Brazilian company number of a store. Its first twelve characters may be
+     * letters.
+     */
     static final class Cnpj implements ITypeConverter<String> {
         @Override
         public String convert(String text) {
@@ -40,7 +43,7 @@ final class Converters {
         }
     }
 
-    /** {@code http://host:port}. */
+    /** Parses a server address such as {@code http://host:port}. */
     static final class Server implements ITypeConverter<NodeAddress> {
         @Override
         public NodeAddress convert(String text) {
@@ -52,7 +55,7 @@ final class Converters {
         }
     }
 
-    /** A file with the certificates of authorities. */
+    /** Loads a PEM file with trusted CA certificates. */
     static final class Authority implements ITypeConverter<Trust> {
         @Override
         public Trust convert(String text) {
@@ -64,7 +67,7 @@ final class Converters {
         }
     }
 
-    /** {@code pt} or {@code en}. */
+    /** Parses a language: {@code pt} or {@code en}. */
     static final class Language implements ITypeConverter<Locale> {
         @Override
         public Locale convert(String text) {
@@ -75,8 +78,8 @@ final class Converters {
         }
     }
 
-    /** {@code 500ms}, {@code 30s} or {@code 2m}. */
-    static final class Time implements ITypeConverter<Duration> {
+    /** Parses a duration such as {@code 500ms}, {@code 30s} or {@code 2m}. */
+    static final class DurationConverter implements ITypeConverter<Duration> {
         @Override
         public Duration convert(String text) {
             if (!text.matches("[1-9]\\d{0,8}(ms|s|m)")) {

@@ -3,7 +3,7 @@ package dev.regente.sales.client.controller;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.view.Terminal;
 import dev.regente.sales.client.view.Texts;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import dev.regente.sales.table.Money;
 import java.time.LocalDate;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Function;
 final class Dialog {
     private final Terminal terminal;
     private final Texts texts;
-    /** A choice typed before its menu was shown, or null. */
+    /** A menu choice that the user typed before the menu was shown, or null. */
     private String typedAhead;
 
     Dialog(Terminal terminal, Texts texts) {
@@ -109,22 +109,24 @@ final class Dialog {
         }
     }
 
-    /** Asks whether to leave. A number is used as the choice in the next menu. */
+    /**
+     * Asks whether to leave the menu. If the user types a number instead, it is kept as the choice for the next menu.
+     */
     boolean askLeave() throws EndOfInput {
-        String typed = readYesNoOr("\\d{1,6}", "prompt.leave");
+        String typed = readConfirmation("\\d{1,6}", "prompt.leave");
         typedAhead = typed.matches("\\d+") ? typed : null;
         return typedAhead == null && isYes(typed);
     }
 
     boolean confirm(String promptKey, Object... arguments) throws EndOfInput {
-        return isYes(readYesNoOr("", promptKey, arguments));
+        return isYes(readConfirmation("", promptKey, arguments));
     }
 
     private boolean isYes(String typed) {
         return typed.equalsIgnoreCase(texts.text("answer.yes"));
     }
 
-    private String readYesNoOr(String other, String promptKey, Object... arguments) throws EndOfInput {
+    private String readConfirmation(String other, String promptKey, Object... arguments) throws EndOfInput {
         while (true) {
             String typed = readLine(texts.text(promptKey, arguments));
             if (isYes(typed)
@@ -136,7 +138,7 @@ final class Dialog {
         }
     }
 
-    /** Asks for one of the places; returns empty for 0. */
+    /** Shows a numbered menu and returns the chosen entry; empty if the user types 0. */
     Optional<Place> choose(String titleKey, List<Place> places) throws EndOfInput {
         showMessage(titleKey);
         for (int i = 0; i < places.size(); i++) {

@@ -16,7 +16,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes sales to a file that {@code import} reads. It fetches them page by page, so that a fail-over only delays it. */
+/**
+ * Exports sales to a file that {@code import} can read. Sales are fetched page by page, so a failover only delays the
+ * export.
+ */
 @Command(
         name = "export",
         header = "Write sales to a CSV file or an Excel workbook.",

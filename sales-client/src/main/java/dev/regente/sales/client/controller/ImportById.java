@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.client.model.Merge;
 import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.BadLine;
 import dev.regente.sales.file.ExportedSales;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.text.SafeText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** {@code regente sales import --by-id}: brings back the sales of an export that the servers lack. */
+/**
+ * Implements {@code regente sales import --by-id}, which restores the sales of an export that are missing on the
+ * servers.
+ */
 final class ImportById {
     private static final int MAX_IN_JSON = 10_000;
 
@@ -30,10 +33,14 @@ final class ImportById {
         this.file = file;
     }
 
-    /** @param skipBad whether to succeed although some lines differ */
+    /**
+     * Validates the file, then records its missing sales and prints the result.
+     *
+     * @param skipBad whether to succeed although some lines differ
+     */
     void run(boolean dryRun, boolean skipBad) throws SalesException {
         String name = SafeText.of(String.valueOf(file.getFileName()));
-        merge = new Merge(command.options().loggedInClient(), name, dryRun, this::show);
+        merge = new Merge(command.options().loggedInClient(), name, dryRun, this::reportDifference);
         try {
             checkFormat();
             mergeAll();
@@ -58,14 +65,14 @@ final class ImportById {
         command.print(result, counts);
     }
 
-    /** Reads the whole file, so that nothing of a damaged one is recorded. */
+    /** Validates the whole file first, so that nothing is recorded from a damaged one. */
     private void checkFormat() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(command.texts().text("merge.no-file"));
         }
         try (ExportedSales sales = new ExportedSales(file)) {
             while (sales.next().isPresent()) {
-                // a line that no export contains throws
+                // next() throws for a line that is not in the export format.
             }
         }
     }
@@ -86,7 +93,7 @@ final class ImportById {
         }
     }
 
-    private void show(BadLine line) {
+    private void reportDifference(BadLine line) {
         if (differenceCount++ < MAX_IN_JSON) {
             differences.add(line);
         }

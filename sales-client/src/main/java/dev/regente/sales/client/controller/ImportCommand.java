@@ -7,17 +7,18 @@ import dev.regente.sales.client.model.Importer;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.ServerSales;
-import dev.regente.sales.client.view.DoubtView;
 import dev.regente.sales.client.view.ImportView;
 import dev.regente.sales.client.view.ProgressBar;
+import dev.regente.sales.client.view.QuestionView;
 import dev.regente.sales.client.view.SystemTerminal;
-import dev.regente.sales.file.BadLine;
-import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
-import dev.regente.sales.file.SafeText;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.text.SafeText;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.Money;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
@@ -64,10 +65,10 @@ public final class ImportCommand extends SalesAction.Change {
     private Path rejects;
 
     @ArgGroup
-    private Repeated repeated = new Repeated();
+    private DuplicateOptions repeated = new DuplicateOptions();
 
     /** The options for a file with sales that the servers have already. */
-    static final class Repeated {
+    static final class DuplicateOptions {
         @Option(
                 names = "--again",
                 description = "Record what is not there yet, and leave out lines that look like sales already there.")
@@ -84,10 +85,10 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     @ArgGroup
-    private Order order = new Order();
+    private DateOrderOptions order = new DateOrderOptions();
 
     /** The options for the order of day and month in dates like 02/11/2026. */
-    static final class Order {
+    static final class DateOrderOptions {
         @Option(names = "--day-first", description = "02/11/2026 is the second of November.")
         private boolean dayFirst;
 
@@ -132,7 +133,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Mixin
     private AnswerOptions answerOptions = new AnswerOptions();
 
-    private List<Doubt> doubts = List.of();
+    private List<ImportQuestion> questions = List.of();
     private final List<BadLine> bad = new ArrayList<>();
     private FileSummary summary;
     private Importer importer;
@@ -168,21 +169,21 @@ public final class ImportCommand extends SalesAction.Change {
                 new ImportLayout(this)
                         .addSaved(
                                 file,
-                                new SalesFile.Hints(sheet, encoding, null, store, seller).with(given),
+                                new ImportOptions(sheet, encoding, null, store, seller).with(given),
                                 catalog,
                                 answerOptions.forgetsLayout));
         showBadLines(summary.bad(), summary.badCount());
         if (dryRun || !hasBadLines()) {
-            show(catalog, sales);
+            showSummary(catalog, sales);
         }
         if (hasBadLines()) {
-            showDoubts(sales.doubts());
+            showQuestions(sales.questions());
             throw SalesException.notDone(SalesException.Kind.LINES_BAD, String.valueOf(summary.badCount()));
         }
         if (dryRun) {
             return;
         }
-        askAboutRepeated(client, sales);
+        confirmDuplicates(client, sales);
         send(client, sales);
         showBadLines(importer.rejected(), importer.rejectedCount());
         if (importer.detailsOmitted()) {
@@ -200,46 +201,46 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    private void showDoubts(List<Doubt> found) {
-        doubts = found;
-        found.forEach(doubt -> new DoubtView(texts()).question(doubt).forEach(line -> printLine(err(), line)));
+    private void showQuestions(List<ImportQuestion> found) {
+        questions = found;
+        found.forEach(question -> new QuestionView(texts()).question(question).forEach(line -> printLine(err(), line)));
     }
 
     private boolean hasBadLines() {
         return summary.badCount() > 0 && !skipBad;
     }
 
-    /** Reads the file for the first time, and compares it with the recorded sales. Asks the user what neither of them shows. */
-    private SalesFile check(SalesClient client, Catalog catalog, SalesFile.Hints given) throws SalesException {
+    /** Checks the file and compares it with the recorded sales. Asks the user about anything that remains ambiguous. */
+    private SalesFile check(SalesClient client, Catalog catalog, ImportOptions given) throws SalesException {
         BigDecimal expected = expectedTotal == null
                 ? null
                 : Money.parse(expectedTotal, Money.Decimals.UNKNOWN)
                         .orElseThrow(() -> usageError(
                                 "--expect-total is an amount like 1234.50, not " + SafeText.of(expectedTotal)));
-        SalesFile.Hints hints = given;
+        ImportOptions options = given;
         while (true) {
-            ProgressBar bar = bar(0);
+            ProgressBar bar = progressBar(0);
             try {
-                SalesFile sales = SalesFile.open(file, hints, catalog);
+                SalesFile sales = SalesFile.open(file, options, catalog);
                 LocalDate today = LocalDate.now(ZoneId.systemDefault());
                 summary = sales.check(
                         () -> new FileSummary(today, client.session().manager(), bar::advance));
-                sales.requireCertain();
+                sales.requireAnswers();
                 for (String answer : sales.answersWithoutEffect(givenAnswers())) {
-                    summary.note("no-effect", SafeText.of(DoubtView.option(answer)));
+                    summary.note("no-effect", SafeText.of(QuestionView.option(answer)));
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
-                    new ImportLayout(this).save(sales, hints.answers());
+                    new ImportLayout(this).save(sales, options.answers());
                 }
                 if (dryRun || !hasBadLines()) {
                     ServerSales recorded = new ServerSales(client, bar::advance);
-                    summary.duplicates().compare(recorded, sales, name(), summary.stores(), repeated.again);
+                    summary.duplicates().compare(recorded, sales, fileName(), summary.stores(), repeated.again);
                 }
                 return sales;
             } catch (UnusableFile e) {
                 bar.finish();
-                hints = answer(e, hints, catalog);
+                options = resolve(e, options, catalog);
             } catch (IOException e) {
                 throw SalesException.unusableFile(file, e);
             } finally {
@@ -248,42 +249,45 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    /** Returns the hints with which the file can be read, if the options or the user give them. */
-    private SalesFile.Hints answer(UnusableFile e, SalesFile.Hints hints, Catalog catalog) throws SalesException {
+    /**
+     * Returns the options with which to read the file again, if the command line or the user resolves the problem.
+     * Otherwise throws.
+     */
+    private ImportOptions resolve(UnusableFile e, ImportOptions options, Catalog catalog) throws SalesException {
         Object[] values = e.arguments().toArray();
         switch (e.reason()) {
             case SalesFile.DAYS_UNCLEAR -> {
                 Optional<Boolean> dayFirst = ask("import.ask-days", values);
                 if (dayFirst.isPresent()) {
-                    return hints.with(hints.answers().and(List.of(dayFirst.get() ? "day-first" : "month-first")));
+                    return options.with(options.answers().and(List.of(dayFirst.get() ? "day-first" : "month-first")));
                 }
             }
             case SalesFile.IDS_REPEATED -> {
                 if (repeated.again
                         || repeated.all
                         || ask("import.ask-ids", values).orElse(false)) {
-                    return hints.ignoring(e.arguments().get(0));
+                    return options.ignoring(e.arguments().get(0));
                 }
             }
             case SalesFile.IDS_USED -> {
                 repeated.all |= ask("import.ask-ids", values).orElse(false);
                 if (repeated.all) {
-                    return hints.ignoring(e.arguments().get(0));
+                    return options.ignoring(e.arguments().get(0));
                 }
             }
-            case SalesFile.IN_DOUBT -> {
+            case SalesFile.NEEDS_ANSWERS -> {
                 showBadLines(summary.bad(), summary.badCount());
-                summary = null; // its sums are a guess
+                summary = null; // its totals are unreliable until the questions are answered
             }
-            case SalesFile.OTHER_TOTAL -> {
+            case SalesFile.TOTAL_MISMATCH -> {
                 showBadLines(summary.bad(), summary.badCount());
                 if (!options().json()) {
-                    printLine(err(), new ImportView(texts()).summary(name(), summary, catalog, List.of()));
+                    printLine(err(), new ImportView(texts()).summary(fileName(), summary, catalog, List.of()));
                 }
             }
             default -> {}
         }
-        showDoubts(e.doubts());
+        showQuestions(e.questions());
         boolean lacksOnlyAmount = store != null && e.reason().equals("file-header");
         String reason = new ImportView(texts())
                 .unusable(
@@ -294,11 +298,11 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /** Returns the file name to show to users. */
-    private String name() {
+    private String fileName() {
         return SafeText.of(file.getFileName().toString());
     }
 
-    private void show(Catalog catalog, SalesFile sales) {
+    private void showSummary(Catalog catalog, SalesFile sales) {
         String text =
                 new ImportView(texts()).summary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
         if (dryRun) {
@@ -308,20 +312,20 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    private void askAboutRepeated(SalesClient client, SalesFile sales) throws SalesException {
-        int alike = summary.duplicates().similarCount();
-        int takenBack = summary.duplicates().voidedCount();
-        if (repeated.again || repeated.all || alike + takenBack == 0) {
+    private void confirmDuplicates(SalesClient client, SalesFile sales) throws SalesException {
+        int similar = summary.duplicates().similarCount();
+        int voided = summary.duplicates().voidedCount();
+        if (repeated.again || repeated.all || similar + voided == 0) {
             return;
         }
-        int rest = summary.all().count() - alike - summary.duplicates().sameCount() - takenBack;
+        int rest = summary.all().count() - similar - summary.duplicates().sameCount() - voided;
         SalesException failure = SalesException.notDone(
-                alike > 0 ? SalesException.Kind.LOOKS_RECORDED : SalesException.Kind.TAKEN_BACK,
-                String.valueOf(alike > 0 ? alike : takenBack),
+                similar > 0 ? SalesException.Kind.LOOKS_RECORDED : SalesException.Kind.TAKEN_BACK,
+                String.valueOf(similar > 0 ? similar : voided),
                 String.valueOf(rest));
         findRestorable(client, sales.id().toString());
         boolean continues =
-                takenBack == 0 && rest > 0 && ask("import.ask-rest", rest).orElse(false);
+                voided == 0 && rest > 0 && ask("import.ask-rest", rest).orElse(false);
         if (!continues) {
             throw failure;
         }
@@ -335,7 +339,7 @@ public final class ImportCommand extends SalesAction.Change {
         for (JsonNode each : client.imports().path("imports")) {
             String id = each.path("id").asText();
             boolean same = id.equals(own)
-                    || (restorableImport == null && each.path("file").asText().equals(name()));
+                    || (restorableImport == null && each.path("file").asText().equals(fileName()));
             if (each.path("voided").asBoolean() && same) {
                 restorableImport = id;
             }
@@ -358,12 +362,12 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     private void send(SalesClient client, SalesFile sales) throws SalesException {
-        ProgressBar bar = bar(summary.all().count());
+        ProgressBar bar = progressBar(summary.all().count());
         try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
             importer = new Importer(
                     client,
                     summary.duplicates().importId(sales),
-                    name(),
+                    fileName(),
                     skipBad,
                     summary.duplicates(),
                     repeated.all,
@@ -381,18 +385,18 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    private ProgressBar bar(int total) {
-        boolean watched = !options().json() && SystemTerminal.console() != null;
-        return new ProgressBar(err(), total, watched);
+    private ProgressBar progressBar(int total) {
+        boolean visible = !options().json() && SystemTerminal.console() != null;
+        return new ProgressBar(err(), total, visible);
     }
 
     private SalesException importStopped(SalesException e) {
-        int settled = importer.recorded() + importer.repeated();
+        int processed = importer.recorded() + importer.repeated();
         if (e.faults().isEmpty()) {
-            return e.as(SalesException.Kind.IMPORT_STOPPED, String.valueOf(settled), texts().reason(e));
+            return e.as(SalesException.Kind.IMPORT_STOPPED, String.valueOf(processed), texts().reason(e));
         }
-        return settled > 0
-                ? e.as(SalesException.Kind.LINES_LEFT, String.valueOf(settled))
+        return processed > 0
+                ? e.as(SalesException.Kind.LINES_LEFT, String.valueOf(processed))
                 : e.as(SalesException.Kind.LINES_BAD, String.valueOf(bad.size()));
     }
 
@@ -421,8 +425,8 @@ public final class ImportCommand extends SalesAction.Change {
         if (summary != null) {
             problem.set("file", ImportView.json(summary));
         }
-        if (!doubts.isEmpty()) {
-            problem.set("doubts", DoubtView.json(doubts));
+        if (!questions.isEmpty()) {
+            problem.set("doubts", QuestionView.json(questions));
         }
         ArrayNode lines = problem.putArray("bad");
         bad.forEach(line -> lines.addObject()

@@ -2,8 +2,9 @@ package dev.regente.sales.client.controller;
 
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.SavedLayouts;
-import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
@@ -11,7 +12,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds, saves and deletes the layout of the file that {@code import} reads, and tells the user. */
+/**
+ * Loads, saves and deletes the layout of an imported file. A layout is the set of answers that the user saved for all
+ * files with the same headings.
+ */
 final class ImportLayout {
     private final SalesAction command;
     private final SavedLayouts layouts;
@@ -22,28 +26,28 @@ final class ImportLayout {
     }
 
     /** Adds the answers that were saved for the headings of the file; options take precedence. With {@code forget}, deletes them instead. */
-    SalesFile.Hints addSaved(Path file, SalesFile.Hints hints, Catalog catalog, boolean forget) throws SalesException {
+    ImportOptions addSaved(Path file, ImportOptions options, Catalog catalog, boolean forget) throws SalesException {
         if (layouts.isEmpty()) {
-            return hints;
+            return options;
         }
         List<String> headings;
         try {
-            headings = SalesFile.open(file, hints, catalog).columns().header();
+            headings = SalesFile.open(file, options, catalog).columns().header();
         } catch (UnusableFile e) {
             headings = e.headings();
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         }
         if (forget && layouts.forget(headings)) {
-            tell("import.layout.forgotten");
+            printNotice("import.layout.forgotten");
         }
-        Optional<Answers> saved = hints.answers().isGuessing() ? Optional.empty() : layouts.find(headings);
+        Optional<Answers> saved = options.answers().isGuessing() ? Optional.empty() : layouts.find(headings);
         if (saved.isEmpty()) {
-            return hints;
+            return options;
         }
-        tell("import.layout.used", layouts.file(headings));
+        printNotice("import.layout.used", layouts.file(headings));
         try {
-            return hints.with(saved.get().and(hints.answers().texts()));
+            return options.with(saved.get().and(options.answers().texts()));
         } catch (IllegalArgumentException e) {
             throw command.usageError(e.getMessage());
         }
@@ -51,10 +55,10 @@ final class ImportLayout {
 
     void save(SalesFile sales, Answers answers) throws SalesException {
         layouts.save(sales.columns().header(), answers);
-        tell("import.layout.saved", layouts.file(sales.columns().header()));
+        printNotice("import.layout.saved", layouts.file(sales.columns().header()));
     }
 
-    private void tell(String key, Object... arguments) {
+    private void printNotice(String key, Object... arguments) {
         if (!command.options().json()) {
             SalesAction.printLine(command.err(), command.texts().text(key, arguments));
         }

@@ -2,7 +2,7 @@ package dev.regente.sales.client.controller;
 
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import java.util.Optional;
 
 /** Asks for CPF and password. If the login fails, it offers to create an account: the server does not say which of the two was wrong. */

@@ -5,13 +5,13 @@ import dev.regente.sales.client.model.ReportQuery.Kind;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.view.ReportView;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The manager's menu: reports, voids and accounts. */
+/** The manager's menu for showing reports, voiding sales and managing accounts. */
 record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
 
     @Override

@@ -9,8 +9,8 @@ import dev.regente.sales.client.view.Texts;
 import java.time.Duration;
 
 /**
- * The interactive menus: a seller records sales, a manager asks for reports. After a failure the menu continues. If the session has ended,
- * the user must log in again; neither this nor a fail-over loses what was typed.
+ * The interactive menus, in which a seller records sales and a manager views reports. The menu continues after a
+ * failure. If the session expires, the user logs in again; neither that nor a failover loses a confirmed sale.
  */
 public final class Menu {
     private final SalesClient client;
@@ -26,13 +26,13 @@ public final class Menu {
             }
 
             @Override
-            public void settled(NodeAddress by, Duration after) {
+            public void completed(NodeAddress by, Duration after) {
                 dialog.showMessage("failover.settled", by, after.toMillis() / 1000.0);
             }
         });
     }
 
-    /** A menu; returns false to leave. */
+    /** One menu. {@link #show} returns false when the user wants to leave. */
     interface Screen {
         boolean show() throws SalesException, Dialog.EndOfInput;
     }

@@ -22,7 +22,7 @@ public final class QueryCommands {
     private QueryCommands() {}
 
     /** The options that select sales. */
-    static class Limits {
+    static class Selection {
         @Option(names = "--cpf", paramLabel = "CPF", converter = Converters.Cpf.class, description = "The seller.")
         private String cpf;
 
@@ -50,7 +50,7 @@ public final class QueryCommands {
     /** The options that select sales for a list. */
     static final class Filter {
         @Mixin
-        private Limits limits;
+        private Selection selection;
 
         @Option(
                 names = "--voided",
@@ -60,7 +60,15 @@ public final class QueryCommands {
         private Boolean voided;
 
         SalesQuery query(int limit, String after) {
-            return new SalesQuery(limits.from, limits.to, limits.cpf, limits.store, limits.chain, voided, limit, after);
+            return new SalesQuery(
+                    selection.from,
+                    selection.to,
+                    selection.cpf,
+                    selection.store,
+                    selection.chain,
+                    voided,
+                    limit,
+                    after);
         }
     }
 
@@ -73,23 +81,24 @@ public final class QueryCommands {
         private ReportQuery.Kind kind;
 
         @Mixin
-        private Limits limits;
+        private Selection selection;
 
         @Override
         protected void run() throws SalesException {
-            rejectIgnoredLimits();
+            rejectIgnoredFilters();
             JsonNode answer = options()
                     .loggedInClient()
-                    .report(new ReportQuery(kind, limits.cpf, limits.store, limits.chain, limits.from, limits.to));
+                    .report(new ReportQuery(
+                            kind, selection.cpf, selection.store, selection.chain, selection.from, selection.to));
             print(answer, new ReportView(texts()).report(kind, answer));
         }
 
         /** Rejects filters that the report ignores: users would think that its total is limited by them. */
-        private void rejectIgnoredLimits() {
+        private void rejectIgnoredFilters() {
             List<String> given = new ArrayList<>();
-            given.add(limits.cpf == null ? "" : "--cpf");
-            given.add(limits.store == null ? "" : "--store");
-            given.add(limits.chain == null ? "" : "--chain");
+            given.add(selection.cpf == null ? "" : "--cpf");
+            given.add(selection.store == null ? "" : "--store");
+            given.add(selection.chain == null ? "" : "--chain");
             given.removeIf(String::isEmpty);
             String needed =
                     switch (kind) {
@@ -103,7 +112,7 @@ public final class QueryCommands {
             }
             boolean takesOne = kind.isByPeriod()
                     || kind.isByName()
-                    || (kind == ReportQuery.Kind.BEST_SELLER && limits.cpf == null);
+                    || (kind == ReportQuery.Kind.BEST_SELLER && selection.cpf == null);
             if (given.size() > (takesOne ? 1 : 0)) {
                 throw usageError(kind.word() + " does not take " + String.join(" with ", given));
             }

@@ -1,6 +1,6 @@
 package dev.regente.sales.client.controller;
 
-import dev.regente.sales.file.BadLine;
+import dev.regente.sales.file.model.BadLine;
 import dev.regente.sales.table.TableFile;
 import java.io.BufferedWriter;
 import java.io.Closeable;

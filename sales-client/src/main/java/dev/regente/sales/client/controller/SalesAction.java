@@ -17,8 +17,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /**
- * A command that scripts can use. Its exit status is 0 for success, 1 for a failure, with one line that says whether the operation may
- * have been carried out, and 2 for a wrong command line.
+ * The base class of the sales subcommands. The exit status is 0 for success, 1 for a failure and 2 for a usage error. A
+ * failure prints one line that says whether the operation may have been carried out.
  */
 @Command(mixinStandardHelpOptions = true)
 public abstract class SalesAction implements Callable<Integer> {
@@ -61,7 +61,7 @@ public abstract class SalesAction implements Callable<Integer> {
         printLine(err(), describe(e) + hint(e));
     }
 
-    /** Returns the line for people about a failure. */
+    /** Returns the human-readable message for a failure. */
     String describe(SalesException e) {
         return this instanceof Change ? texts().failure(outcome(e), e) : texts().reason(e);
     }

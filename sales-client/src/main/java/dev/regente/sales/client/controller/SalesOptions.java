@@ -64,7 +64,7 @@ public final class SalesOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "TIME",
             defaultValue = "30s",
-            converter = Converters.Time.class,
+            converter = Converters.DurationConverter.class,
             description = "How long to keep trying across a failover (default: 30s).")
     private Duration deadline;
 
@@ -86,7 +86,11 @@ public final class SalesOptions {
 
     private Terminal terminal;
 
-    /** @param terminal for the menu and the password prompt; null for the terminal of this program */
+    /**
+     * Creates the options.
+     *
+     * @param terminal for the menu and the password prompt; null for the terminal of this program
+     */
     public SalesOptions(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -105,13 +109,16 @@ public final class SalesOptions {
         return terminal;
     }
 
-    /** Returns the terminal for passwords. Without a user it shows no prompts, which would mix with the result. */
+    /**
+     * Returns the terminal for reading passwords. If the input is piped, prompts are suppressed so that they do not mix
+     * with the result.
+     */
     Terminal passwordTerminal(PrintWriter out, boolean fromInput) {
         boolean piped = fromInput || SystemTerminal.console() == null;
         return terminal(piped ? new PrintWriter(Writer.nullWriter()) : out);
     }
 
-    /** Whether a user can answer questions; with {@code --json} there are none. */
+    /** Returns whether a user can answer questions; with {@code --json} there are none. */
     boolean isInteractive() {
         return !json && (terminal != null || SystemTerminal.console() != null);
     }
@@ -159,7 +166,7 @@ public final class SalesOptions {
     }
 
     /** Creates a client with the saved session if it belongs to these servers, else without a session. */
-    SalesClient anyClient() {
+    SalesClient clientWithOptionalSession() {
         try {
             return loggedInClient();
         } catch (SalesException e) {

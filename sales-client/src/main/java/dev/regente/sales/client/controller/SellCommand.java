@@ -5,7 +5,7 @@ import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.SaleDetails;
+import dev.regente.sales.file.model.SaleDetails;
 import dev.regente.sales.table.Money;
 import java.util.Set;
 import java.util.UUID;
@@ -46,7 +46,10 @@ public final class SellCommand extends SalesAction.Change {
             description = "The id of the sale, to repeat one whose outcome is unknown; a new one when left out.")
     private UUID id;
 
-    /** Refusals that prove that this sale is not recorded: the server looks up its id before it gives one of these reasons. */
+    /**
+     * The rejections which prove that the sale was never recorded, because the server looks up the id before it gives
+     * one of these reasons.
+     */
     private static final Set<String> DECISIVE_REASONS = Set.of("unknown-store", "future-date", "other-content");
 
     /** Whether the user gave the id, which may belong to an earlier attempt with an unknown outcome. */

@@ -5,7 +5,7 @@ import dev.regente.sales.client.model.Receipt;
 import dev.regente.sales.client.model.Sale;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.Place;
+import dev.regente.sales.file.model.Place;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 
-/** The seller's menu: records a sale after a confirmation. A confirmed sale is kept until it is settled, even across a new login. */
+/**
+ * The seller's menu, which records a sale after a confirmation. A confirmed sale is kept until its outcome is known,
+ * even if the seller has to log in again.
+ */
 final class SellerScreen implements Menu.Screen {
     /** Failures that the servers caused, and not the sale: sending the sale again may succeed. */
     private static final Set<SalesException.Kind> RETRIED =
@@ -67,11 +70,11 @@ final class SellerScreen implements Menu.Screen {
             pending = Sale.today(UUID.randomUUID(), store.get().id(), amount);
             mayBeRecorded = false;
         }
-        return !record() || !dialog.askLeave();
+        return !sendPendingSale() || !dialog.askLeave();
     }
 
     /** Records the pending sale, and offers to send it again after a failure of the servers. Returns false if the user gives up. */
-    private boolean record() throws SalesException, Dialog.EndOfInput {
+    private boolean sendPendingSale() throws SalesException, Dialog.EndOfInput {
         while (true) {
             try {
                 Receipt receipt = client.sell(pending);

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that void sales and imports, and restore imports. The audit trail keeps all of it. */
+/** The commands that void sales or imports, and restore voided imports. Each change is recorded in the audit trail. */
 public final class VoidCommands {
     private VoidCommands() {}
 

@@ -6,7 +6,7 @@ import dev.regente.sales.client.model.EventStream;
 import dev.regente.sales.client.model.NodeAddress;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -31,7 +31,7 @@ public final class WatchCommand extends SalesAction {
 
     @Override
     protected void run() throws SalesException {
-        SalesClient client = options().anyClient();
+        SalesClient client = options().clientWithOptionalSession();
         client.discoverNodes();
         boolean manager = client.session() != null && client.session().manager();
         try (EventStream events = client.events(manager)) {

@@ -2,7 +2,7 @@ package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -24,11 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Sends requests to the coordinator and follows it across redirects, lost connections and elections, until a request is settled or its
- * deadline passes. A request is repeated unchanged, so a repeated sale is the same sale.
+ * Sends HTTP requests to the coordinator (the cluster's leader). It follows redirects and retries across lost
+ * connections and elections, until a request gets a definite answer or its deadline passes. A retry is identical to the
+ * first attempt, so a sale is never recorded twice.
  *
- * <p>Blocks the calling thread; thread-safe. This class follows redirects itself, and not the JDK, because the session may be sent only to
- * known nodes.
+ * <p>Thread-safe; calls block. This class follows redirects itself, instead of leaving that to the JDK, because the
+ * session token may be sent only to known nodes.
  */
 final class ClusterHttp {
     private static final int MAX_REPLY_BYTES = 8 << 20;
@@ -57,8 +58,8 @@ final class ClusterHttp {
         this.http = trust.httpClient();
     }
 
-    /** Why the last attempt failed: the node, the key of the reason, and a sentence. */
-    private record Trouble(String place, String reason, String sentence) {}
+    /** Why an attempt failed: the node's address, the message key and the English message. */
+    private record AttemptFailure(String node, String reason, String message) {}
 
     /**
      * A successful response: a 2xx status and its JSON body.
@@ -72,7 +73,7 @@ final class ClusterHttp {
         listener = newListener;
     }
 
-    /** Sends a request until it is settled. */
+    /** Sends a request, and retries until it gets a definite answer or its deadline passes. */
     Reply send(Request request) throws SalesException {
         Attempts attempts =
                 new Attempts(request, System.nanoTime() + retries.deadline().toNanos());
@@ -105,8 +106,9 @@ final class ClusterHttp {
     }
 
     /**
-     * Asks the known nodes, the coordinator first, for the members of the cluster, and adds them to the known nodes. Never fails. A node that
-     * knows no coordinator may have been removed, and not know who has joined: then the next one is asked too.
+     * Asks the known nodes, starting with the coordinator, for the cluster's members, and adds those to the known
+     * nodes. Unreachable nodes are skipped. A node that knows no coordinator may have been removed from the cluster and
+     * have an outdated list, so the next node is asked too.
      */
     void discoverNodes() throws InterruptedException {
         for (NodeAddress node : nodes.inOrder()) {
@@ -174,7 +176,7 @@ final class ClusterHttp {
         }
     }
 
-    /** The attempts to send one request. Knows whether a lost attempt may have been carried out. */
+    /** The retry state of one request. It tracks whether an attempt without a response may have been carried out. */
     private final class Attempts {
         private final Request request;
         private final long endNanos;
@@ -185,7 +187,7 @@ final class ClusterHttp {
         private boolean tried;
         private boolean mayBeDone;
         private int failedConnectsInARow;
-        private Trouble lastTrouble = new Trouble("", "", "");
+        private AttemptFailure lastFailure = new AttemptFailure("", "", "");
         private int redirectsInARow;
         private int failures;
         private int tlsFailuresInARow;
@@ -196,14 +198,14 @@ final class ClusterHttp {
             this.target = nodes.first();
         }
 
-        /** Makes one attempt. Returns the response if the request is settled, or null to try again. */
+        /** Makes one attempt. Returns the successful response, or null if the request should be retried. */
         Reply attempt() throws SalesException {
             if (request.carriesSecret() && !maySendSecrets(target)) {
                 throw failure(SalesException.Kind.READABLE, 0, target.toString());
             }
             long left = endNanos - System.nanoTime();
             // Starts no attempt that the deadline might cut short: its outcome would be unknown.
-            if (left < (tried ? retries.leastAttempt().toNanos() : 1)) {
+            if (left < (tried ? retries.minAttemptTime().toNanos() : 1)) {
                 throw deadline();
             }
             tried = true;
@@ -215,9 +217,9 @@ final class ClusterHttp {
                 mayBeDone |= request.changes();
                 throw interrupted();
             } catch (IOException e) {
-                Optional<SalesException.Kind> distrust = Trust.tlsFailure(e);
-                if (distrust.isPresent()) {
-                    handleTlsFailure(distrust.get());
+                Optional<SalesException.Kind> tlsFailure = Trust.tlsFailure(e);
+                if (tlsFailure.isPresent()) {
+                    handleTlsFailure(tlsFailure.get());
                     return null;
                 }
                 tlsFailuresInARow = 0;
@@ -225,9 +227,9 @@ final class ClusterHttp {
                 boolean notSent = e instanceof ConnectException || e instanceof HttpConnectTimeoutException;
                 failedConnectsInARow = notSent ? failedConnectsInARow + 1 : 0;
                 mayBeDone |= !notSent && request.changes();
-                lastTrouble = notSent
-                        ? new Trouble(target.toString(), "no-connection", "no connection")
-                        : new Trouble(target.toString(), "connection-lost", "connection lost");
+                lastFailure = notSent
+                        ? new AttemptFailure(target.toString(), "no-connection", "no connection")
+                        : new AttemptFailure(target.toString(), "connection-lost", "connection lost");
                 tryNext();
                 return null;
             }
@@ -243,7 +245,7 @@ final class ClusterHttp {
             if (tlsFailuresInARow >= nodes.inOrder().size()) {
                 throw failure(why, 0, target.toString());
             }
-            lastTrouble = new Trouble(target.toString(), "not-trusted", "its certificate is not accepted");
+            lastFailure = new AttemptFailure(target.toString(), "not-trusted", "its certificate is not accepted");
             tryNext();
         }
 
@@ -258,17 +260,17 @@ final class ClusterHttp {
                 Reply reply = new Reply(status, body(response), mayBeDone);
                 nodes.setCoordinator(target);
                 if (searchingSince != 0) {
-                    listener.settled(target, Duration.ofNanos(System.nanoTime() - searchingSince));
+                    listener.completed(target, Duration.ofNanos(System.nanoTime() - searchingSince));
                 }
                 return reply;
             }
             JsonNode problem = problem(response);
             boolean unknown = problem.path("outcome").asText().equals(Outcome.UNKNOWN.word());
-            String sentence = message(problem, status);
+            String message = message(problem, status);
             String reason = SafeText.of(problem.path("reason").asText(""));
             long wait = status == 429 ? retryAfterNanos(response, reason) : 0;
             if (wait > 0 && wait < endNanos - System.nanoTime()) {
-                lastTrouble = new Trouble(target.toString(), reason, sentence);
+                lastFailure = new AttemptFailure(target.toString(), reason, message);
                 reportSearching();
                 sleep(wait);
                 return null;
@@ -279,12 +281,12 @@ final class ClusterHttp {
                 // A failing server may have carried out the request, unless it says that it has not.
                 boolean surelyNot = problem.path("outcome").asText().equals(Outcome.NOT_DONE.word());
                 mayBeDone |= request.changes() && !surelyNot && status != 429;
-                lastTrouble = new Trouble(target.toString(), reason, sentence);
+                lastFailure = new AttemptFailure(target.toString(), reason, message);
                 tryNext();
                 return null;
             }
             mayBeDone |= request.changes() && unknown;
-            if (status == 409 && request.conflictSettles() && !unknown) {
+            if (status == 409 && request.conflictIsFinal() && !unknown) {
                 mayBeDone = false;
             }
             boolean sessionEnded =
@@ -294,7 +296,7 @@ final class ClusterHttp {
                     mayBeDone ? Outcome.UNKNOWN : Outcome.NOT_DONE,
                     status,
                     reason,
-                    List.of(sentence),
+                    List.of(message),
                     faults(problem));
         }
 
@@ -334,7 +336,7 @@ final class ClusterHttp {
                         target.toString(),
                         next.toString());
             }
-            lastTrouble = new Trouble(target.toString(), "sent-on", "sent on to " + next);
+            lastFailure = new AttemptFailure(target.toString(), "sent-on", "sent on to " + next);
             target = next;
             redirectsInARow++;
             // Two nodes that redirect to each other have lost their leader: wait instead of following them in circles.
@@ -385,8 +387,8 @@ final class ClusterHttp {
                         SalesException.Kind.DEADLINE,
                         mayBeDone ? Outcome.UNKNOWN : Outcome.NOT_DONE,
                         0,
-                        lastTrouble.reason(),
-                        List.of(waited, lastTrouble.place(), lastTrouble.sentence()),
+                        lastFailure.reason(),
+                        List.of(waited, lastFailure.node(), lastFailure.message()),
                         List.of());
             }
             List<String> addresses =

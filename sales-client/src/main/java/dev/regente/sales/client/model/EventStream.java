@@ -45,10 +45,10 @@ public final class EventStream implements AutoCloseable {
     private final Set<String> seenEvents = new LinkedHashSet<>();
     private String token;
     private String lastId;
-    private int unknownInARow;
+    private int unauthorizedInARow;
     private boolean busy;
     private volatile boolean closed;
-    private volatile InputStream open;
+    private volatile InputStream openStream;
 
     EventStream(NodeList nodes, String token, Predicate<NodeAddress> maySendSecrets, Trust trust) {
         this.http = trust.httpClient();
@@ -90,9 +90,9 @@ public final class EventStream implements AutoCloseable {
                 }
             } catch (IOException e) {
                 // The next node may respond.
-                connected |= open != null;
+                connected |= openStream != null;
             } finally {
-                open = null;
+                openStream = null;
             }
             if (stopped || closed) {
                 return;
@@ -118,16 +118,16 @@ public final class EventStream implements AutoCloseable {
         HttpResponse<InputStream> response = http.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());
         if (response.statusCode() == 200) {
             busy = false;
-            open = response.body();
+            openStream = response.body();
             return response.body();
         }
         response.body().close();
         busy = response.statusCode() == 429;
         boolean unknown = token != null && response.statusCode() == 401;
-        unknownInARow = unknown ? unknownInARow + 1 : 0;
+        unauthorizedInARow = unknown ? unauthorizedInARow + 1 : 0;
         // A follower may not know a session yet that was opened a moment ago.
-        boolean forGood = unknownInARow >= MAX_ROUNDS * nodes.inOrder().size();
-        if (token != null && (response.statusCode() == 403 || forGood)) {
+        boolean isPermanent = unauthorizedInARow >= MAX_ROUNDS * nodes.inOrder().size();
+        if (token != null && (response.statusCode() == 403 || isPermanent)) {
             token = null;
             listener.onSalesRefused();
         }
@@ -154,7 +154,7 @@ public final class EventStream implements AutoCloseable {
                     JsonNode event = json.readTree(data);
                     self = name.equals("cluster") ? event.path("self").asInt() : self;
                     lastId = id == null ? lastId : id;
-                    if (isNew(name, self, event) && !listener.onEvent(node, name, event)) {
+                    if (recordIfNew(name, self, event) && !listener.onEvent(node, name, event)) {
                         return true;
                     }
                     name = "";
@@ -186,8 +186,11 @@ public final class EventStream implements AutoCloseable {
         return line.toString();
     }
 
-    /** Whether an event has not been reported yet: on a new connection, a node repeats its latest election events. */
-    private boolean isNew(String name, int self, JsonNode event) {
+    /**
+     * Remembers an event and returns whether it is new. A node replays its latest election events on every new
+     * connection.
+     */
+    private boolean recordIfNew(String name, int self, JsonNode event) {
         if (!name.equals("election")) {
             return true;
         }
@@ -211,7 +214,7 @@ public final class EventStream implements AutoCloseable {
     public void close() {
         closed = true;
         watchdog.shutdownNow();
-        InputStream body = open;
+        InputStream body = openStream;
         if (body != null) {
             closeQuietly(body);
         }

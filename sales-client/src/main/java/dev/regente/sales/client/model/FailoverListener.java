@@ -2,7 +2,10 @@ package dev.regente.sales.client.model;
 
 import java.time.Duration;
 
-/** Informed, on the thread that sends a request, when the request has to wait for another coordinator, to show the reason to the user. */
+/**
+ * Notified when a request has to wait for a new coordinator, so that the user can be told about the delay. Called on
+ * the thread that sends the request.
+ */
 public interface FailoverListener {
     /** A listener that does nothing. */
     FailoverListener NONE = new FailoverListener() {};
@@ -10,6 +13,6 @@ public interface FailoverListener {
     /** Called once for a request, when a node has failed and others are tried. */
     default void searching(NodeAddress failed) {}
 
-    /** Called when a request that had to wait is settled. */
-    default void settled(NodeAddress by, Duration after) {}
+    /** Called when a request that had to wait has succeeded. */
+    default void completed(NodeAddress by, Duration after) {}
 }

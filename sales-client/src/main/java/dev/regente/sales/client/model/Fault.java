@@ -1,7 +1,7 @@
 package dev.regente.sales.client.model;
 
 /**
- * The error of one sale in a batch.
+ * The server's reason for rejecting one sale of a batch.
  *
  * @param place the index of the sale in the batch, from zero
  * @param reason the key of the message, from the server

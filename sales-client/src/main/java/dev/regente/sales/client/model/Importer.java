@@ -1,9 +1,11 @@
 package dev.regente.sales.client.model;
 
-import dev.regente.sales.file.BadLine;
 import dev.regente.sales.file.DuplicateFinder;
 import dev.regente.sales.file.SaleBatch;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -18,7 +20,7 @@ import java.util.function.IntConsumer;
  * Records the sales of a file in batches. A batch is recorded completely or not at all, and no sale twice, however often the import is
  * repeated. Blocks its caller.
  */
-public final class Importer implements SalesFile.Visitor<SalesException> {
+public final class Importer implements SaleVisitor<SalesException> {
     private static final int MAX_REJECTED = 10_000;
 
     private final SalesClient client;
@@ -26,10 +28,10 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
     private UUID importId;
     private final boolean skipBad;
     private final DuplicateFinder duplicates;
-    private final boolean alsoAlike;
-    private final Consumer<BadLine> leftOut;
-    private final IntConsumer done;
-    private final List<SalesFile.Row> batch = new ArrayList<>();
+    private final boolean includeSimilar;
+    private final Consumer<BadLine> onSkippedLine;
+    private final IntConsumer progress;
+    private final List<SaleRow> batch = new ArrayList<>();
     private final List<BadLine> unreported = new ArrayList<>();
     private final List<BadLine> rejected = new ArrayList<>();
     private int rejectedCount;
@@ -42,9 +44,9 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
      * @param file the file name to show to users
      * @param skipBad true to leave out lines that the server rejects, false to stop there
      * @param duplicates the sales that the servers have already
-     * @param alsoAlike whether to record sales that look like others
-     * @param leftOut receives every line that is left out, in the order of the file
-     * @param done receives the number of settled rows, after each batch
+     * @param includeSimilar whether to record sales that look like others
+     * @param onSkippedLine receives every line that is left out, in the order of the file
+     * @param progress receives the number of further rows that have been processed
      */
     public Importer(
             SalesClient client,
@@ -52,25 +54,25 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
             String file,
             boolean skipBad,
             DuplicateFinder duplicates,
-            boolean alsoAlike,
-            Consumer<BadLine> leftOut,
-            IntConsumer done) {
+            boolean includeSimilar,
+            Consumer<BadLine> onSkippedLine,
+            IntConsumer progress) {
         this.client = client;
         this.importId = importId;
         this.file = file;
         this.skipBad = skipBad;
         this.duplicates = duplicates;
-        this.alsoAlike = alsoAlike;
-        this.leftOut = leftOut;
-        this.done = done;
+        this.includeSimilar = includeSimilar;
+        this.onSkippedLine = onSkippedLine;
+        this.progress = progress;
     }
 
     @Override
-    public void sale(SalesFile.Row row) throws SalesException {
-        Optional<SalesFile.Row> one = duplicates.toRecord(row, alsoAlike);
+    public void sale(SaleRow row) throws SalesException {
+        Optional<SaleRow> one = duplicates.toRecord(row, includeSimilar);
         if (one.isEmpty()) {
             repeated++;
-            done.accept(1);
+            progress.accept(1);
             return;
         }
         batch.add(one.get());
@@ -89,7 +91,7 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
 
     private void reportBadLines() {
         unreported.sort(Comparator.comparingInt(BadLine::line));
-        unreported.forEach(leftOut);
+        unreported.forEach(onSkippedLine);
         unreported.clear();
     }
 
@@ -99,42 +101,42 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
      * @throws SalesException if the import must stop; sales recorded before stay recorded
      */
     public void flush() throws SalesException {
-        List<SalesFile.Row> rows = List.copyOf(batch);
+        List<SaleRow> rows = List.copyOf(batch);
         batch.clear();
         try {
             send(rows);
         } finally {
             reportBadLines();
         }
-        done.accept(rows.size());
+        progress.accept(rows.size());
     }
 
-    private void send(List<SalesFile.Row> rows) throws SalesException {
-        List<SalesFile.Row> left = rows;
-        while (!left.isEmpty()) {
+    private void send(List<SaleRow> rows) throws SalesException {
+        List<SaleRow> remaining = rows;
+        while (!remaining.isEmpty()) {
             try {
-                Receipt receipt = client.sellAll(new SaleBatch(left), importId, file);
+                Receipt receipt = client.sellAll(new SaleBatch(remaining), importId, file);
 
-                int already = receipt.recordedBefore(left.size());
+                int already = receipt.recordedBefore(remaining.size());
                 repeated += already;
-                recorded += left.size() - already;
+                recorded += remaining.size() - already;
                 return;
             } catch (SalesException e) {
-                left = rowsToResend(left, e);
+                remaining = rowsToResend(remaining, e);
             }
         }
     }
 
     /** Returns the rows of a rejected batch to send again, perhaps in an older format. Throws if the import must stop. */
-    private List<SalesFile.Row> rowsToResend(List<SalesFile.Row> rows, SalesException e) throws SalesException {
+    private List<SaleRow> rowsToResend(List<SaleRow> rows, SalesException e) throws SalesException {
         boolean unknownField = e.reason().equals("unknown-field");
         if (unknownField && importId != null) { // the first release does not group sales into imports
             importId = null;
             return rows;
         }
-        if ((unknownField || e.reason().equals("old-node")) && rows.stream().anyMatch(SalesFile.Row::hasDetails)) {
+        if ((unknownField || e.reason().equals("old-node")) && rows.stream().anyMatch(SaleRow::hasDetails)) {
             detailsOmitted = true;
-            return rows.stream().map(SalesFile.Row::withoutDetails).toList();
+            return rows.stream().map(SaleRow::withoutDetails).toList();
         }
         if (unknownField) {
             String why = "a server does not know returns yet: run the newest version on every node";
@@ -148,7 +150,7 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
         return withoutRejected(rows, e);
     }
 
-    private List<SalesFile.Row> withoutRejected(List<SalesFile.Row> rows, SalesException e) throws SalesException {
+    private List<SaleRow> withoutRejected(List<SaleRow> rows, SalesException e) throws SalesException {
         List<BadLine> faults = toBadLines(rows, e);
         unreported.addAll(faults);
         rejectedCount += faults.size();
@@ -163,11 +165,11 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
         return rows.stream().filter(row -> !wrong.contains(row.line())).toList();
     }
 
-    private static List<BadLine> toBadLines(List<SalesFile.Row> rows, SalesException e) {
+    private static List<BadLine> toBadLines(List<SaleRow> rows, SalesException e) {
         return e.faults().stream()
                 .filter(fault -> fault.place() >= 0 && fault.place() < rows.size())
                 .map(fault -> {
-                    SalesFile.Row row = rows.get(fault.place());
+                    SaleRow row = rows.get(fault.place());
                     return fault.reason().equals("other-content") && SalesFile.isGenerated(row.id())
                             ? new BadLine(
                                     row.line(),
@@ -180,7 +182,7 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
                 .toList();
     }
 
-    /** Whether an older server accepted sales only without payment and customer. */
+    /** Returns whether an older server accepted sales only without payment and customer. */
     public boolean detailsOmitted() {
         return detailsOmitted;
     }

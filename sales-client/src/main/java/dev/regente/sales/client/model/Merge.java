@@ -1,10 +1,10 @@
 package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.sales.file.BadLine;
 import dev.regente.sales.file.ExportedSales;
 import dev.regente.sales.file.SaleBatch;
-import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.SaleRow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,11 +15,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Records the exported sales whose ids the servers lack, under these ids. It never changes a recorded sale, so it can be interrupted and
- * repeated. Blocks its caller.
+ * Merges an export into the recorded sales: each exported sale whose id is missing on the servers is recorded under
+ * that id. Recorded sales are never changed, so a merge can be interrupted and repeated. Calls block.
  *
- * <p>An export is sorted by date, so the recorded sales are fetched one day at a time. That only saves requests: the servers check the id
- * of every sale that is sent.
+ * <p>An export is sorted by date, so the recorded sales are fetched one day at a time. This only saves requests: the
+ * servers still check the id of every sale that is sent.
  */
 public final class Merge {
     private static final int PAGE = 500;
@@ -27,19 +27,19 @@ public final class Merge {
     /** The most sales of one day that are kept in memory. */
     private static final int MAX_KNOWN = 200_000;
 
-    /** Fits into a request even if all texts have their full length. */
+    /** The number of sales per batch. It fits into one request even if all texts have their maximum length. */
     private static final int BATCH = 50;
 
-    private record Known(int contentHash, boolean voided) {
-        static Known of(JsonNode sale) {
+    private record RecordedSale(int contentHash, boolean voided) {
+        static RecordedSale of(JsonNode sale) {
             List<String> content = Stream.of(
                             "date", "store", "seller", "amount", "product", "note", "payment", "customer", "original")
                     .map(field -> sale.path(field).asText(""))
                     .toList();
-            return new Known(content.hashCode(), sale.path("voided").asBoolean());
+            return new RecordedSale(content.hashCode(), sale.path("voided").asBoolean());
         }
 
-        boolean hasContentOf(SalesFile.Row row) {
+        boolean hasContentOf(SaleRow row) {
             List<String> content = Stream.of(
                             row.date(),
                             row.store(),
@@ -61,8 +61,8 @@ public final class Merge {
     private final boolean dryRun;
     private final Consumer<BadLine> differences;
     private final UUID importId = UUID.randomUUID();
-    private final Map<String, Known> known = new HashMap<>();
-    private final List<SalesFile.Row> batch = new ArrayList<>();
+    private final Map<String, RecordedSale> known = new HashMap<>();
+    private final List<SaleRow> batch = new ArrayList<>();
     private String day = "";
     private int recorded;
     private int present;
@@ -82,10 +82,10 @@ public final class Merge {
         this.differences = differences;
     }
 
-    /** Merges one line. It may be sent only with {@link #flush}. */
+    /** Merges one line. A missing sale may be buffered until {@link #flush} is called. */
     public void add(ExportedSales.Entry entry) throws SalesException {
-        SalesFile.Row row = entry.sale();
-        Known sale = lookUp(row);
+        SaleRow row = entry.sale();
+        RecordedSale sale = lookUp(row);
         if (sale == null && entry.voided()) {
             voided++;
         } else if (sale == null) {
@@ -96,7 +96,7 @@ public final class Merge {
         } else if (!sale.hasContentOf(row)) {
             report(row, "other-content", "another sale has this id; record this one under a new id");
         } else if (entry.voided() && !sale.voided()) {
-            // the void may be lost, or undone since: only a manager knows
+            // The servers may have lost the cancellation, or a manager may have undone it. Only a manager can decide.
             report(row, "voided-in-file", "the file has this sale as voided, the servers as valid; see sales void");
         } else {
             present++;
@@ -104,14 +104,14 @@ public final class Merge {
     }
 
     /** Returns the recorded sale with the id of a row, if it is of the same day; else null. */
-    private Known lookUp(SalesFile.Row row) throws SalesException {
+    private RecordedSale lookUp(SaleRow row) throws SalesException {
         if (!row.date().equals(day)) {
             fetch(row.date());
         }
-        Known sale = known.get(row.id());
+        RecordedSale sale = known.get(row.id());
         return sale != null || known.size() < MAX_KNOWN
                 ? sale
-                : client.find("/api/sales/" + row.id()).map(Known::of).orElse(null);
+                : client.find("/api/sales/" + row.id()).map(RecordedSale::of).orElse(null);
     }
 
     private void fetch(String date) throws SalesException {
@@ -120,7 +120,7 @@ public final class Merge {
         SalesQuery query = new SalesQuery(date, date, null, null, null, null, PAGE, null);
         while (query != null && known.size() < MAX_KNOWN) {
             JsonNode page = client.sales(query);
-            page.path("sales").forEach(sale -> known.put(sale.path("id").asText(), Known.of(sale)));
+            page.path("sales").forEach(sale -> known.put(sale.path("id").asText(), RecordedSale.of(sale)));
             query = page.hasNonNull("next") ? query.after(page.path("next").asText()) : null;
         }
     }
@@ -143,7 +143,7 @@ public final class Merge {
     }
 
     private void removeRefused(SalesException e) throws SalesException {
-        List<SalesFile.Row> refused = new ArrayList<>();
+        List<SaleRow> refused = new ArrayList<>();
         for (Fault fault : e.faults()) {
             if (fault.place() >= 0 && fault.place() < batch.size()) {
                 refused.add(batch.get(fault.place()));
@@ -155,7 +155,7 @@ public final class Merge {
         }
     }
 
-    private void report(SalesFile.Row row, String reason, String detail) {
+    private void report(SaleRow row, String reason, String detail) {
         differences.accept(new BadLine(row.line(), reason, detail, row.text(), row.id()));
     }
 

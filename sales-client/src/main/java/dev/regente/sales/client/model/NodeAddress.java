@@ -64,7 +64,7 @@ public record NodeAddress(String scheme, String host, int port) {
         return URI.create(this + path);
     }
 
-    /** Whether others can read what is sent to this node: plain HTTP to another machine. */
+    /** Returns whether others can read what is sent to this node: plain HTTP to another machine. */
     public boolean isReadableByOthers() {
         return scheme.equals("http") && !isLoopback();
     }

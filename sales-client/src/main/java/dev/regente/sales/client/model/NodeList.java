@@ -17,7 +17,11 @@ public final class NodeList {
     private final boolean encryptedOnly;
     private NodeAddress coordinator;
 
-    /** @throws IllegalArgumentException if there is no node, or more than 64 */
+    /**
+     * Creates a list of the nodes that the user named.
+     *
+     * @throws IllegalArgumentException if there is no node, or more than 64
+     */
     public NodeList(Collection<NodeAddress> nodes) {
         if (nodes.isEmpty() || nodes.size() > LIMIT) {
             throw new IllegalArgumentException("between 1 and " + LIMIT + " servers are needed, not " + nodes.size());
@@ -42,8 +46,9 @@ public final class NodeList {
     }
 
     /**
-     * Returns the node to try after {@code node} has failed; the same one if it is the only one. This is the previous one in the list:
-     * nodes are listed by number, the principal has the highest, and the next highest is elected when it fails.
+     * Returns the node to try after {@code node} has failed, or the same node if there is no other. It goes backwards
+     * through the list: nodes are ordered by id, the preferred leader has the highest id, and the next highest is
+     * elected when it fails.
      */
     public synchronized NodeAddress nextAfter(NodeAddress node) {
         List<NodeAddress> order = new ArrayList<>(known);

@@ -6,7 +6,7 @@ import java.util.Locale;
 public enum Outcome {
     /** The operation was not carried out and will not be. */
     NOT_DONE,
-    /** The operation may have been carried out, or may still be. Only repeating it with the same id settles this. */
+    /** The operation may have been carried out, or may still be. Only a retry with the same id can tell. */
     UNKNOWN;
 
     /** Returns the name of this outcome in problem details and in JSON output. */

@@ -3,7 +3,7 @@ package dev.regente.sales.client.model;
 import java.util.Locale;
 
 /**
- * A request for a report on recorded sales. Null stands for no limit.
+ * A request for a report on recorded sales. A null filter matches all sales.
  *
  * @param from the first day, in ISO format
  * @param to the last day, included, in ISO format
@@ -28,17 +28,17 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
-        /** Whether this report ranks sellers, stores or chains. */
+        /** Returns whether this report ranks sellers, stores or chains. */
         public boolean isRanking() {
             return this == BEST_SELLER || this == BEST_STORE || this == BEST_CHAIN;
         }
 
-        /** Whether this report has one line for each day or month. */
+        /** Returns whether this report has one line for each day or month. */
         public boolean isByPeriod() {
             return this == BY_DAY || this == BY_MONTH;
         }
 
-        /** Whether this report has one total for each payment method or customer. */
+        /** Returns whether this report has one total for each payment method or customer. */
         public boolean isByName() {
             return this == PAYMENTS || this == CUSTOMERS;
         }
@@ -49,7 +49,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
         }
     }
 
-    /** Creates a request without limits. */
+    /** Creates a request without filters. */
     public static ReportQuery of(Kind kind) {
         return new ReportQuery(kind, null, null, null, null, null);
     }

@@ -3,7 +3,7 @@ package dev.regente.sales.client.model;
 import java.time.Duration;
 
 /**
- * How long a client repeats a request.
+ * The deadline, timeout and backoff with which a client retries a request.
  *
  * @param deadline the time from the first attempt until the request fails
  * @param attempt how long one node may take to respond before the next one is tried; a frozen node costs this much
@@ -17,7 +17,7 @@ public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPau
     }
 
     /** Returns the remaining time below which no further attempt is started. */
-    Duration leastAttempt() {
+    Duration minAttemptTime() {
         Duration quarter = deadline.dividedBy(4);
         return quarter.compareTo(attempt) < 0 ? quarter : attempt;
     }

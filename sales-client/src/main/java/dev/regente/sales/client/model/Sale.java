@@ -1,6 +1,6 @@
 package dev.regente.sales.client.model;
 
-import dev.regente.sales.file.SaleDetails;
+import dev.regente.sales.file.model.SaleDetails;
 import java.util.UUID;
 
 /**
@@ -8,7 +8,7 @@ import java.util.UUID;
  *
  * @param id chosen by this client; a repeat with the same id is the same sale
  * @param date in ISO format, or null for the current date of the server
- * @param details what few sales have
+ * @param details the optional fields
  */
 public record Sale(UUID id, String store, String amount, String date, SaleDetails details) {
     /** Creates a sale without details. */

@@ -3,10 +3,10 @@ package dev.regente.sales.client.model;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.file.Place;
-import dev.regente.sales.file.SafeText;
 import dev.regente.sales.file.SaleBatch;
-import dev.regente.sales.file.SaleDetails;
+import dev.regente.sales.file.model.Place;
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.text.SafeText;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.URLEncoder;
@@ -20,8 +20,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * A client of the sales service for one user. Every method blocks until its request is settled or the deadline has passed. Requests are
- * repeated across fail-overs with the same session and the same ids: a sale is recorded at most once. Thread-safe after the login.
+ * A client of the sales service for one user. Every method blocks until its request gets a definite answer or the
+ * deadline passes. Requests are retried across failovers with the same session and ids, so a sale is recorded at most
+ * once. Thread-safe after the login.
  */
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
@@ -132,7 +133,7 @@ public final class SalesClient {
         return found;
     }
 
-    /** Records a sale. If the outcome is unknown, calling again with the same sale settles it. */
+    /** Records a sale. If the outcome is unknown, it is safe to call this again with the same sale. */
     public Receipt sell(Sale sale) throws SalesException {
         SaleDetails details = sale.details();
         ObjectNode body = object().put("id", sale.id().toString())
@@ -210,7 +211,10 @@ public final class SalesClient {
         return URLEncoder.encode(id, StandardCharsets.UTF_8);
     }
 
-    /** Returns a resource; an empty object if it is another user's or the servers know no such resources; nothing if there is none. */
+    /**
+     * Looks up a resource. Returns empty if it does not exist, and an empty JSON object if it belongs to another user
+     * or the servers are too old to have this route.
+     */
     Optional<JsonNode> find(String path) throws SalesException {
         try {
             return Optional.of(get(path));

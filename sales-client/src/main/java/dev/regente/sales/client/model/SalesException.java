@@ -1,6 +1,6 @@
 package dev.regente.sales.client.model;
 
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +23,10 @@ public final class SalesException extends Exception {
         WRONG_PASSWORD,
         /** No node accepted a connection before the deadline. Arguments: the nodes, the deadline. */
         NO_NODE,
-        /** Nodes responded, but none serves. Arguments: how many responded, how many were asked. */
+        /**
+         * Nodes responded, but none of them is an active coordinator. Arguments: how many responded, how many were
+         * asked.
+         */
         NO_COORDINATOR,
         /** Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node and reason of the last problem. */
         DEADLINE,
@@ -39,7 +42,7 @@ public final class SalesException extends Exception {
         READABLE,
         /** The authority of a server's certificate is not trusted. Arguments: the node. */
         NOT_TRUSTED,
-        /** A server's certificate has another name. Arguments: the node. */
+        /** A server's certificate was issued for a different host name. Arguments: the node. */
         OTHER_NAME,
         /** A server's certificate has expired or is not valid yet. Arguments: the node. */
         OUT_OF_DATE,
@@ -61,7 +64,7 @@ public final class SalesException extends Exception {
         TAKEN_BACK,
         /** An import stopped early. Arguments: the number of recorded sales, the reason. */
         IMPORT_STOPPED,
-        /** A merge by id has recorded all but some lines. Arguments: their number. */
+        /** An import with {@code --by-id} could not merge some lines. Arguments: their number. */
         LINES_DIFFER,
         /** The caller's thread was interrupted. */
         INTERRUPTED
@@ -74,12 +77,20 @@ public final class SalesException extends Exception {
     private final List<String> arguments;
     private final transient List<Fault> faults;
 
-    /** @param status the HTTP status, or 0 if the failure is not a response */
+    /**
+     * Creates a failure without a message key from the server.
+     *
+     * @param status the HTTP status, or 0 if the failure is not a response
+     */
     public SalesException(Kind kind, Outcome outcome, int status, String... arguments) {
         this(kind, outcome, status, "", List.of(arguments), List.of());
     }
 
-    /** @param reason the key of the message that is the last argument, for translation; empty if there is none */
+    /**
+     * Creates a failure with all details.
+     *
+     * @param reason the key of the message that is the last argument, for translation; empty if there is none
+     */
     SalesException(Kind kind, Outcome outcome, int status, String reason, List<String> arguments, List<Fault> faults) {
         super(kind + " " + outcome.word() + (status == 0 ? "" : " " + status) + " " + String.join(", ", arguments));
         this.kind = kind;

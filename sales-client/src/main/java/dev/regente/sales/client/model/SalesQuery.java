@@ -1,7 +1,7 @@
 package dev.regente.sales.client.model;
 
 /**
- * A request for a page of sales. Null stands for no limit.
+ * A request for one page of sales. A null filter matches all sales.
  *
  * @param after the beginning of the page: {@code next} of the previous one, or null for the latest sales
  */

@@ -16,13 +16,16 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/** The answers that a user saved, in one JSON file for each line of headings. A file is replaced as a whole, or not at all. */
+/**
+ * Stores import layouts: the answers that a user saved for all files with the same headings. Each layout is one JSON
+ * file, which is replaced atomically.
+ */
 public record SavedLayouts(Path directory) {
     private static final int MAX_BYTES = 1 << 20;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Whether no layout was ever saved. */
+    /** Returns whether no layout was ever saved. */
     public boolean isEmpty() {
         return !Files.isDirectory(directory);
     }

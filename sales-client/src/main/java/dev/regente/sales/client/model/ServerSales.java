@@ -2,7 +2,7 @@ package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.file.RecordedSales;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.UUID;
@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * The sales that the servers have.
+ * Reads the recorded sales from the servers, so that an import can find duplicates.
  *
- * @param done receives the number of sales in each page of results
+ * @param progress receives the number of sales in each page of results
  */
-public record ServerSales(SalesClient client, IntConsumer done) implements RecordedSales<SalesException> {
+public record ServerSales(SalesClient client, IntConsumer progress) implements RecordedSales<SalesException> {
     private static final int PAGE = 500;
 
     @Override
@@ -34,7 +34,7 @@ public record ServerSales(SalesClient client, IntConsumer done) implements Recor
         while (query != null) {
             JsonNode page = client.sales(query);
             page.path("sales").forEach(sale -> each.accept(recorded(sale)));
-            done.accept(page.path("sales").size());
+            progress.accept(page.path("sales").size());
             query = page.hasNonNull("next") ? query.after(page.path("next").asText()) : null;
         }
     }

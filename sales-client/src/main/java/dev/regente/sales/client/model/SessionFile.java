@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.io.IOException;
 import java.nio.file.AtomicMoveNotSupportedException;
 import java.nio.file.Files;
@@ -45,22 +45,22 @@ public final class SessionFile {
         String os = osName.toLowerCase(Locale.ROOT);
         Path directory;
         if (os.startsWith("windows")) {
-            directory =
-                    under(environment.get("APPDATA"), home.resolve("AppData").resolve("Roaming"));
+            directory = directoryOrDefault(
+                    environment.get("APPDATA"), home.resolve("AppData").resolve("Roaming"));
         } else if (os.startsWith("mac")) {
             directory = home.resolve("Library").resolve("Application Support");
         } else {
-            directory = under(environment.get("XDG_CONFIG_HOME"), home.resolve(".config"));
+            directory = directoryOrDefault(environment.get("XDG_CONFIG_HOME"), home.resolve(".config"));
         }
         return directory.resolve("regente").resolve("sales-session.json");
     }
 
-    /** Returns the saved layouts of files, which lie beside the session and outlive it. */
+    /** Returns the saved import layouts. They are stored next to the session file and are kept after a logout. */
     public SavedLayouts layouts() {
         return new SavedLayouts(file.resolveSibling("sales-layouts"));
     }
 
-    private static Path under(String named, Path otherwise) {
+    private static Path directoryOrDefault(String named, Path otherwise) {
         return named == null || named.isBlank() ? otherwise : Path.of(named);
     }
 

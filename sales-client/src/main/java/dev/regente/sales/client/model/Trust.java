@@ -31,7 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
 public record Trust(SSLContext context) {
     private static final int MAX_BYTES = 256 * 1024;
 
-    /** Returns the authorities that this Java trusts. */
+    /** Returns the authorities in the JVM's default trust store. */
     public static Trust ofJava() {
         try {
             return new Trust(SSLContext.getDefault());

@@ -1,7 +1,7 @@
 package dev.regente.sales.client.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.sales.file.CsvLine;
+import dev.regente.sales.file.text.CsvLine;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
 import java.io.Closeable;
@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** A file of exported sales, in a format that {@code import} reads. Text that users typed stays text in every format. */
+/**
+ * Writes exported sales in a format that {@code import} can read. In every format, text that users typed is written so
+ * that a spreadsheet does not run it as a formula.
+ */
 public abstract class ExportFile implements Closeable {
     private static final List<String> FIELDS =
             List.of("id", "date", "store", "seller", "amount", "product", "note", "voided");
@@ -57,7 +60,7 @@ public abstract class ExportFile implements Closeable {
         };
     }
 
-    /** Whether a sale has a value for one of the optional columns. */
+    /** Returns whether a sale has a value for one of the optional columns. */
     public static boolean hasOptionalField(JsonNode sale) {
         return OPTIONAL.stream().anyMatch(sale::hasNonNull);
     }

@@ -3,11 +3,12 @@ package dev.regente.sales.client.view;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.FileSummary.Sum;
-import dev.regente.sales.file.SafeText;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ColumnBreakdown;
+import dev.regente.sales.file.text.SafeText;
 import dev.regente.sales.table.UnusableFile;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
@@ -25,16 +26,16 @@ public record ImportView(Texts texts) {
         List<String> arguments = new ArrayList<>(e.arguments());
         switch (e.reason()) {
             case "file-columns", "file-date" ->
-                arguments.subList(1, arguments.size()).replaceAll(DoubtView::option);
+                arguments.subList(1, arguments.size()).replaceAll(QuestionView::option);
             case "file-too-large" -> arguments.set(0, texts.text("import.limit." + arguments.get(0)));
-            case SalesFile.OTHER_TOTAL -> arguments.replaceAll(texts::money);
+            case SalesFile.TOTAL_MISMATCH -> arguments.replaceAll(texts::money);
             default -> {}
         }
         return texts.problem(e.reason(), e.getMessage(), arguments.toArray());
     }
 
     /** Returns number, period and total of all sales and of each store, notes on the format, and the sales already recorded. */
-    public String summary(String file, FileSummary summary, Catalog catalog, List<SalesFile.Breakdown> breakdowns) {
+    public String summary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.all().count() == 0) {
             lines.add(texts.text("import.none", SafeText.of(file)));
@@ -55,7 +56,7 @@ public record ImportView(Texts texts) {
                     returns.count(),
                     texts.money(returns.total().toPlainString())));
         }
-        breakdowns.forEach(column -> lines.addAll(new DoubtView(texts).breakdown(column)));
+        breakdowns.forEach(column -> lines.addAll(new QuestionView(texts).breakdown(column)));
         for (FileSummary.Note note : summary.notes()) {
             Object[] shown = note.arguments().stream()
                     .map(argument -> argument instanceof BigDecimal sum ? texts.money(sum.toPlainString()) : argument)
@@ -88,7 +89,7 @@ public record ImportView(Texts texts) {
                 "import.sum", name, sum.count(), period, texts.money(sum.total().toPlainString()));
     }
 
-    /** Returns the summary for programs. */
+    /** Returns the summary as JSON. */
     public static ObjectNode json(FileSummary summary) {
         ObjectNode file = put(JsonNodeFactory.instance.objectNode(), summary.all());
         file.put("same", summary.duplicates().sameCount())

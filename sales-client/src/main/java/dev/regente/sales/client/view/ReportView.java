@@ -3,7 +3,7 @@ package dev.regente.sales.client.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.ReportQuery;
-import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.text.SafeText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -19,17 +19,17 @@ public record ReportView(Texts texts) {
             return ranking(answer);
         }
         if (kind.isByPeriod()) {
-            return lines(answer.path(answer.has("months") ? "months" : "days"), this::span, "report.empty");
+            return lines(answer.path(answer.has("months") ? "months" : "days"), this::formatPeriod, "report.empty");
         }
         if (kind.isByName()) {
-            return lines(answer.path(kind.word()), this::ranked, "report.empty");
+            return lines(answer.path(kind.word()), this::formatEntry, "report.empty");
         }
         long count = answer.path("count").asLong();
         if (count == 0) {
             return texts.text("report.empty");
         }
         String total = texts.text("report.total", count, money(answer, "total"));
-        String name = safe(answer, "name");
+        String name = safeText(answer, "name");
         return name.isEmpty() ? total : name + ": " + total;
     }
 
@@ -40,22 +40,22 @@ public record ReportView(Texts texts) {
         }
         List<String> lines = new ArrayList<>();
         lines.add(texts.text(winners.size() > 1 ? "report.tie" : "report.winner"));
-        winners.forEach(winner -> lines.add("  * " + ranked(winner)));
+        winners.forEach(winner -> lines.add("  * " + formatEntry(winner)));
         JsonNode ranking = answer.path("ranking");
         if (ranking.size() > winners.size()) {
             lines.add(texts.text("report.ranking"));
             for (int i = 0; i < ranking.size(); i++) {
-                lines.add(String.format("%4d. %s", i + 1, ranked(ranking.get(i))));
+                lines.add(String.format("%4d. %s", i + 1, formatEntry(ranking.get(i))));
             }
         }
         return String.join(System.lineSeparator(), lines);
     }
 
-    private String ranked(JsonNode entry) {
-        return ranked(safe(entry, "name"), entry);
+    private String formatEntry(JsonNode entry) {
+        return formatEntry(safeText(entry, "name"), entry);
     }
 
-    private String ranked(String name, JsonNode entry) {
+    private String formatEntry(String name, JsonNode entry) {
         return texts.text(
                 "report.ranked",
                 name,
@@ -63,12 +63,12 @@ public record ReportView(Texts texts) {
                 entry.path("count").asLong());
     }
 
-    private String span(JsonNode span) {
-        String month = safe(span, "month");
-        return ranked(month.isEmpty() ? texts.day(safe(span, "date")) : texts.month(month), span);
+    private String formatPeriod(JsonNode period) {
+        String month = safeText(period, "month");
+        return formatEntry(month.isEmpty() ? texts.day(safeText(period, "date")) : texts.month(month), period);
     }
 
-    private static String safe(JsonNode object, String field) {
+    private static String safeText(JsonNode object, String field) {
         return SafeText.of(object.path(field).asText(""));
     }
 
@@ -93,9 +93,9 @@ public record ReportView(Texts texts) {
     private String importLine(JsonNode one) {
         return texts.text(
                 "imports.line",
-                safe(one, "id"),
-                safe(one, "file"),
-                texts.day(safe(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
+                safeText(one, "id"),
+                safeText(one, "file"),
+                texts.day(safeText(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
                 one.path("count").asLong(),
                 money(one, "total"),
                 one.path("voided").asBoolean() ? " " + texts.text("list.void") : "");
@@ -105,7 +105,7 @@ public record ReportView(Texts texts) {
     public String sale(JsonNode sale) {
         return Stream.of("product", "customer", "payment", "note")
                 .filter(sale::hasNonNull)
-                .map(field -> "  " + safe(sale, field))
+                .map(field -> "  " + safeText(sale, field))
                 .collect(Collectors.joining("", saleLine(sale), ""));
     }
 
@@ -113,18 +113,18 @@ public record ReportView(Texts texts) {
     public String sales(JsonNode page) {
         String sales = lines(page.path("sales"), this::saleLine, "report.empty");
         return page.hasNonNull("next")
-                ? sales + System.lineSeparator() + texts.text("list.more", safe(page, "next"))
+                ? sales + System.lineSeparator() + texts.text("list.more", safeText(page, "next"))
                 : sales;
     }
 
     private String saleLine(JsonNode sale) {
         return String.format(
                 "%s  %14s  %-20s  %s  %s%s",
-                texts.day(safe(sale, "date")),
+                texts.day(safeText(sale, "date")),
                 money(sale, "amount"),
-                safe(sale, "store"),
-                safe(sale, "seller"),
-                safe(sale, "id"),
+                safeText(sale, "store"),
+                safeText(sale, "seller"),
+                safeText(sale, "id"),
                 sale.path("voided").asBoolean() ? "  " + texts.text("list.void") : "");
     }
 
@@ -136,18 +136,22 @@ public record ReportView(Texts texts) {
     private static String auditLine(JsonNode line) {
         return String.format(
                 "%s  %-18s %-38s %s  %s",
-                safe(line, "at"), safe(line, "what"), safe(line, "subject"), safe(line, "by"), safe(line, "reason"));
+                safeText(line, "at"),
+                safeText(line, "what"),
+                safeText(line, "subject"),
+                safeText(line, "by"),
+                safeText(line, "reason"));
     }
 
     /** Returns one line for each node. */
     public String status(List<NodeStatus> views) {
         return lines(views.stream()
                 .map(view -> view.answered()
-                        ? answered(view)
+                        ? formatNode(view)
                         : texts.text("status.silent", view.address(), view.trouble())));
     }
 
-    private String answered(NodeStatus view) {
+    private String formatNode(NodeStatus view) {
         JsonNode cluster = view.cluster();
         String self = SafeText.of(cluster.path("self").asText("?"));
         String leader = SafeText.of(cluster.path("leader").asText("null"));
@@ -165,11 +169,13 @@ public record ReportView(Texts texts) {
                                 ? String.valueOf(cluster.path("term").asLong())
                                 : texts.text("status.unknown"),
                         leads ? serving : "")
-                + health(cluster, self);
+                + formatHealth(cluster, self);
     }
 
-    /** Returns what an operator watches: the lag, the vote, the certificate and trouble. Old nodes tell less. */
-    private String health(JsonNode cluster, String self) {
+    /**
+     * Formats a node's replication lag, certificate expiry and problems. Nodes of older releases omit some of these.
+     */
+    private String formatHealth(JsonNode cluster, String self) {
         StringBuilder text = new StringBuilder();
         for (JsonNode node : cluster.path("nodes")) {
             if (node.path("id").asText().equals(self) && node.has("lag")) {
@@ -184,7 +190,7 @@ public record ReportView(Texts texts) {
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {
-                text.append(texts.text("status." + problem, safe(cluster, problem)));
+                text.append(texts.text("status." + problem, safeText(cluster, problem)));
             }
         }
         return text.toString();

@@ -27,7 +27,11 @@ public final class SystemTerminal implements Terminal {
     private final PrintWriter out;
     private boolean interrupted;
 
-    /** @param out the output if the terminal cannot edit lines */
+    /**
+     * Opens the terminal.
+     *
+     * @param out the output if the terminal cannot edit lines
+     */
     public SystemTerminal(PrintWriter out) {
         Charset charset = console != null
                 ? console.charset()
@@ -44,7 +48,10 @@ public final class SystemTerminal implements Terminal {
                 .orElse(null);
     }
 
-    /** Whether the console is a terminal. From Java 22 on it may be a file or pipe, which only {@code isTerminal()}, new there, detects. */
+    /**
+     * Returns whether the console is a terminal. From Java 22 on it may be a file or pipe, which only {@code
+     * isTerminal()}, new there, detects.
+     */
     private static boolean isInteractive(Console console) {
         try {
             return (Boolean) Console.class.getMethod("isTerminal").invoke(console);

@@ -13,7 +13,10 @@ public interface Terminal {
     /** Reads one line without showing it, if the terminal can do that; empty at the end of input. */
     Optional<String> askSecret(String prompt);
 
-    /** Whether the user has pressed Ctrl-C at a prompt. That ends the input, and also signals the processes that this one started. */
+    /**
+     * Returns whether the user has pressed Ctrl-C at a prompt. That ends the input, and also signals the processes that
+     * this one started.
+     */
     default boolean wasInterrupted() {
         return false;
     }

@@ -2,8 +2,8 @@ package dev.regente.sales.client.view;
 
 import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.SalesException;
-import dev.regente.sales.file.BadLine;
-import dev.regente.sales.table.Days;
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.table.ParsedDate;
 import java.math.BigDecimal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
@@ -115,6 +115,6 @@ public final class Texts {
 
     /** Parses a date as people type it, such as 31/01/2023, 1/3/27 or 2023-01-31; empty for other text and for dates that do not exist. */
     public static Optional<LocalDate> parseDate(String typed) {
-        return Days.parse(typed).flatMap(days -> days.in(Days.Order.DAY_FIRST));
+        return ParsedDate.parse(typed).flatMap(days -> days.in(ParsedDate.Order.DAY_FIRST));
     }
 }

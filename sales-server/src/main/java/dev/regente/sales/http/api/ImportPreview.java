@@ -5,15 +5,15 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.file.DuplicateFinder;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.SaleBatch;
-import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.http.api.ImportRoutes.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
 import dev.regente.sales.http.api.ImportRoutes.ParsedFile;
+import dev.regente.sales.http.api.ImportRoutes.PreviewOptions;
 import dev.regente.sales.http.exchange.Json;
 import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.table.ColumnLabels;
 import dev.regente.sales.table.Columns;
-import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Labels;
+import dev.regente.sales.table.ImportQuestion;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -33,26 +33,26 @@ final class ImportPreview {
         ObjectNode problem = Json.object().put("reason", e.reason());
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
-        Labels.all(e.headings()).forEach(problem.putArray("labels")::add);
+        ColumnLabels.all(e.headings()).forEach(problem.putArray("labels")::add);
         ObjectNode answer = Json.object().set("unusable", problem);
-        addDoubts(answer, e.doubts());
+        addQuestions(answer, e.questions());
         return answer;
     }
 
-    private static void addDoubts(ObjectNode answer, List<Doubt> doubts) {
+    private static void addQuestions(ObjectNode answer, List<ImportQuestion> questions) {
         ArrayNode all = answer.putArray("doubts");
-        for (Doubt doubt : doubts) {
+        for (ImportQuestion question : questions) {
             ObjectNode one = all.addObject()
-                    .put("kind", doubt.kind().word())
-                    .put("column", doubt.column())
-                    .put("stops", doubt.stops());
-            addChoices(one, doubt.choices());
+                    .put("kind", question.kind().word())
+                    .put("column", question.column())
+                    .put("stops", question.stops());
+            addChoices(one, question.choices());
         }
     }
 
-    private static void addChoices(ObjectNode parent, List<Doubt.Choice> choices) {
+    private static void addChoices(ObjectNode parent, List<ImportQuestion.Choice> choices) {
         ArrayNode all = parent.putArray("choices");
-        for (Doubt.Choice choice : choices) {
+        for (ImportQuestion.Choice choice : choices) {
             ObjectNode one = all.addObject()
                     .put("text", choice.text())
                     .put("lines", choice.lines())
@@ -61,7 +61,7 @@ final class ImportPreview {
         }
     }
 
-    static ObjectNode describe(ParsedFile found, ImportOptions options) throws IOException {
+    static ObjectNode describe(ParsedFile found, PreviewOptions options) throws IOException {
         FileSummary summary = found.summary();
         ObjectNode answer = sum(Json.object(), summary.all());
         answer.set("returns", sum(Json.object(), summary.returns()));
@@ -89,7 +89,7 @@ final class ImportPreview {
             ArrayNode values = notes.addObject().put("note", note.word()).putArray("values");
             note.arguments().forEach(value -> values.add(String.valueOf(value)));
         });
-        addDoubts(answer, found.file().doubts());
+        addQuestions(answer, found.file().questions());
         ArrayNode breakdowns = answer.putArray("breakdowns");
         found.file()
                 .breakdowns()
@@ -119,9 +119,9 @@ final class ImportPreview {
     }
 
     /** Adds the sales that are not recorded yet, as {@code POST /api/batches} accepts them. */
-    private static void addBatches(ObjectNode answer, ParsedFile found, ImportOptions options) throws IOException {
+    private static void addBatches(ObjectNode answer, ParsedFile found, PreviewOptions options) throws IOException {
         DuplicateFinder duplicates = found.summary().duplicates();
-        List<SalesFile.Row> rows = new ArrayList<>();
+        List<SaleRow> rows = new ArrayList<>();
         long[] characters = {0};
         found.file().<UnusableFile>read(row -> {
             // A small workbook can repeat one long text in every row. Limit the response to the size that a text file

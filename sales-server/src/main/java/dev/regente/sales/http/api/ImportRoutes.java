@@ -5,10 +5,11 @@ import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
-import dev.regente.sales.file.Place;
 import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.Place;
 import dev.regente.sales.http.exchange.Caller;
 import dev.regente.sales.http.exchange.Exchange;
 import dev.regente.sales.http.exchange.JsonBody;
@@ -17,10 +18,10 @@ import dev.regente.sales.http.exchange.QueryParameters;
 import dev.regente.sales.http.exchange.Reply;
 import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.table.Answers;
-import dev.regente.sales.table.Days;
 import dev.regente.sales.table.FileContent;
 import dev.regente.sales.table.Limits;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -68,7 +69,7 @@ public final class ImportRoutes {
     }
 
     /** The import options from the query parameters. */
-    record ImportOptions(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
+    record PreviewOptions(ImportOptions reading, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
 
     /** A parsed file with its summary. */
     record ParsedFile(Catalog catalog, SalesFile file, FileSummary summary) {}
@@ -81,7 +82,7 @@ public final class ImportRoutes {
      * the same sale as in other files. {@code total} is the sum that the file must have.
      */
     public CompletionStage<Reply> preview(Exchange exchange) {
-        ImportOptions options = parseOptions(QueryParameters.of(
+        PreviewOptions options = parseOptions(QueryParameters.of(
                 exchange,
                 "file",
                 "sheet",
@@ -121,7 +122,7 @@ public final class ImportRoutes {
     }
 
     /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
-    private CompletionStage<Reply> preview(Exchange exchange, ImportOptions options, Uploader uploader) {
+    private CompletionStage<Reply> preview(Exchange exchange, PreviewOptions options, Uploader uploader) {
         Limits limits = Limits.ofUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
                         () -> unchecked(() -> read(FileContent.of(exchange.body(), limits), options, uploader)),
@@ -153,7 +154,7 @@ public final class ImportRoutes {
         }
     }
 
-    private ImportOptions parseOptions(QueryParameters query) {
+    private PreviewOptions parseOptions(QueryParameters query) {
         Map<String, String> newNames = new HashMap<>();
         query.optional("columns").ifPresent(text -> {
             JsonNode names = JsonBody.parse(text.getBytes(StandardCharsets.UTF_8));
@@ -166,12 +167,13 @@ public final class ImportRoutes {
         }
         Answers answers = query.optional("answers").map(ImportRoutes::answers).orElse(Answers.NONE);
         try {
-            return new ImportOptions(
-                    new SalesFile.Hints(
+            return new PreviewOptions(
+                    new ImportOptions(
                             query.optional("sheet").orElse(null),
                             query.optional("encoding").map(Charset::forName).orElse(null),
                             query.either("order", "day-first", "month-first")
-                                    .map(dayFirst -> dayFirst ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST)
+                                    .map(dayFirst ->
+                                            dayFirst ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST)
                                     .orElse(null),
                             query.id("store").orElse(null),
                             query.optional("seller")
@@ -211,15 +213,15 @@ public final class ImportRoutes {
         }
     }
 
-    private ParsedFile read(FileContent content, ImportOptions options, Uploader uploader) throws IOException {
-        SalesFile file = SalesFile.open(content, options.hints(), uploader.catalog());
+    private ParsedFile read(FileContent content, PreviewOptions options, Uploader uploader) throws IOException {
+        SalesFile file = SalesFile.open(content, options.reading(), uploader.catalog());
         FileSummary summary = file.check(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
-        file.requireCertain();
+        file.requireAnswers();
         file.requireTotal(options.total());
         return new ParsedFile(uploader.catalog(), file, summary);
     }
 
-    private static ParsedFile findDuplicates(ParsedFile found, ImportOptions options, VisibleSales recorded)
+    private static ParsedFile findDuplicates(ParsedFile found, PreviewOptions options, VisibleSales recorded)
             throws UnusableFile {
         FileSummary summary = found.summary();
         summary.duplicates().compare(recorded, found.file(), options.file(), summary.stores(), options.sameIds());

@@ -10,7 +10,7 @@ import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.Store;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.file.CsvLine;
+import dev.regente.sales.file.text.CsvLine;
 import dev.regente.sales.http.exchange.Exchange;
 import dev.regente.sales.http.exchange.Problem;
 import java.nio.charset.StandardCharsets;

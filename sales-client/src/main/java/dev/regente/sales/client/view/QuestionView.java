@@ -1,0 +1,94 @@
+package dev.regente.sales.client.view;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.file.model.ColumnBreakdown;
+import dev.regente.sales.table.ImportQuestion;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Formats the questions about an imported file. Each choice is shown with its number of lines, its total and the
+ * options that select it.
+ */
+public record QuestionView(Texts texts) {
+    private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=./-]+");
+
+    /** Matches characters that a shell would expand inside double quotes. */
+    private static final Pattern EXPANDED = Pattern.compile("[\"`\\\\!]|\\$[^) ]");
+
+    /** Returns an answer as it is typed on a command line. */
+    public static String option(String answer) {
+        String[] parts = answer.split("=", 2);
+        if (parts.length == 1) {
+            return "--" + answer;
+        }
+        String word = parts[1];
+        // double quotes also work on Windows
+        String quoted = EXPANDED.matcher(word).find() ? "'" + word.replace("'", "'\\''") + "'" : '"' + word + '"';
+        return "--" + parts[0] + " " + (PLAIN_WORD.matcher(word).matches() ? word : quoted);
+    }
+
+    /** Returns the lines of a question. */
+    public List<String> question(ImportQuestion question) {
+        List<String> lines = new ArrayList<>();
+        String kind = question.column().isEmpty()
+                ? "stated-currency"
+                : question.kind().word();
+        lines.add(texts.text("import.doubt." + kind, question.column()));
+        for (ImportQuestion.Choice choice : question.choices()) {
+            String name = question.kind() == ImportQuestion.Kind.ORDER
+                    ? texts.text("import.doubt." + choice.text())
+                    : valueName(choice);
+            String options = choice.answers().stream()
+                    .map(QuestionView::option)
+                    .collect(Collectors.joining(" " + texts.text("import.doubt.or") + " "));
+            lines.add("  " + formatTotal(name, choice));
+            if (!options.isEmpty()) {
+                lines.add("      " + options);
+            }
+        }
+        return lines;
+    }
+
+    /** Returns the lines with the sums by the values of a column. */
+    List<String> breakdown(ColumnBreakdown column) {
+        List<String> lines = new ArrayList<>(List.of(texts.text("import.by-value", column.column())));
+        for (ImportQuestion.Choice value : column.values()) {
+            lines.add("  " + formatTotal(valueName(value), value));
+        }
+        return lines;
+    }
+
+    private String valueName(ImportQuestion.Choice value) {
+        return value.text().isEmpty() ? texts.text("import.no-value") : value.text();
+    }
+
+    private String formatTotal(String name, ImportQuestion.Choice choice) {
+        return texts.text(
+                "import.lines", name, choice.lines(), texts.money(choice.sum().toPlainString()));
+    }
+
+    /** Returns the questions as JSON, in the same form as the server's import preview. */
+    public static ArrayNode json(List<ImportQuestion> questions) {
+        ArrayNode all = JsonNodeFactory.instance.arrayNode();
+        for (ImportQuestion question : questions) {
+            ArrayNode choices = all.addObject()
+                    .put("kind", question.kind().word())
+                    .put("column", question.column())
+                    .put("stops", question.stops())
+                    .putArray("choices");
+            for (ImportQuestion.Choice choice : question.choices()) {
+                ObjectNode one = choices.addObject()
+                        .put("text", choice.text())
+                        .put("lines", choice.lines())
+                        .put("total", choice.sum().toPlainString());
+                choice.answers().forEach(one.putArray("answers")::add);
+            }
+        }
+        return all;
+    }
+}

@@ -1,0 +1,348 @@
+package dev.regente.sales.file;
+
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.id.SuppliedIds;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.parse.EntryClassifier;
+import dev.regente.sales.file.parse.FileFormat;
+import dev.regente.sales.file.parse.FormatDetector;
+import dev.regente.sales.file.parse.InvalidLine;
+import dev.regente.sales.file.parse.OrderLineMerger;
+import dev.regente.sales.file.parse.RepeatedTableDetector;
+import dev.regente.sales.file.parse.SaleParser;
+import dev.regente.sales.file.parse.TotalLineDetector;
+import dev.regente.sales.file.question.AmbiguityDetector;
+import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.TextNormalizer;
+import dev.regente.sales.table.UnusableFile;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates and amounts.
+ *
+ * @param <E> thrown by the visitor to stop reading
+ */
+final class FileScanner<E extends Exception> {
+    /** Matches a text that might be a date, because it has at least two numbers with a separator. */
+    private static final Pattern DATE = Pattern.compile(".*\\d[-/., ].*\\d.*");
+
+    private static final Pattern DECIMAL_NUMBER = Pattern.compile("\\d+[.,]\\d+");
+
+    /** Headings of numeric columns that never hold dates. */
+    private static final Pattern MEASUREMENT_HEADING =
+            Pattern.compile("\\b(volume|litros|peso|weight|kg|km|saldo|balance|custo|cost)\\b");
+
+    private final TableFile file;
+    private final FileFormat format;
+    private final Supplier<String> ids;
+    /** One generator for each interpretation of the headings; see {@link TableFile#columnsForIds}. */
+    private final List<SaleIdGenerator> idGenerators;
+
+    private final SuppliedIds suppliedIds = new SuppliedIds();
+    private final AmbiguityDetector ambiguityDetector;
+    private final OrderLineMerger orders;
+    private final Set<String> reportedNotes = new HashSet<>();
+    /** For each unrecognized column, whether all its values so far could be spreadsheet serial dates. */
+    private final Map<Integer, Boolean> onlySerialDays = new TreeMap<>();
+
+    private final SaleVisitor<E> visitor;
+    private final Columns columns;
+    private final ImportOptions options;
+    private final FormatDetector detector;
+    private final SaleParser parser;
+    private final TotalLineDetector totals;
+    private final RepeatedTableDetector tables = new RepeatedTableDetector();
+
+    /** The date given above the current sales; null if there is none. */
+    private LocalDate dateAbove;
+
+    private boolean inOtherTable;
+    private boolean encodingReported;
+    /**
+     * The number of sale lines, valid or not. {@link #splitAmounts} counts those in which a decimal comma seems to have
+     * been read as a field separator.
+     */
+    private int saleLines;
+
+    private int splitAmounts;
+
+    /**
+     * @param format the format in which to read the file
+     * @param idColumns the interpretations of the headings for which to compute digests; if empty, ambiguities are not
+     *     detected either
+     * @param ids gives the id of each line that is not blank; null while the file is being checked
+     */
+    FileScanner(
+            TableFile file,
+            ImportOptions options,
+            Catalog catalog,
+            FileFormat format,
+            List<Columns> idColumns,
+            Supplier<String> ids,
+            SaleVisitor<E> visitor) {
+        this.file = file;
+        this.options = options;
+        this.format = format;
+        this.ids = ids;
+        this.visitor = visitor;
+        columns = file.columns();
+        idGenerators = idColumns.stream().map(SaleIdGenerator::new).toList();
+        detector = new FormatDetector(file);
+        parser = new SaleParser(file, catalog, options);
+        ambiguityDetector = idColumns.isEmpty()
+                ? null
+                : new AmbiguityDetector(columns, options, parser.meanings(), format.decimals());
+        orders = new OrderLineMerger(columns, options.answers(), format, parser);
+        totals = new TotalLineDetector(columns, catalog);
+        encodingReported = file.guessedEncoding().isEmpty();
+    }
+
+    /** Returns the id generators, which have seen all lines read so far. */
+    List<SaleIdGenerator> idGenerators() {
+        return idGenerators;
+    }
+
+    /** Returns the ids that the file itself supplies. */
+    SuppliedIds suppliedIds() {
+        return suppliedIds;
+    }
+
+    /** Returns the ambiguity detector; null unless the file is being checked. */
+    AmbiguityDetector ambiguityDetector() {
+        return ambiguityDetector;
+    }
+
+    /** Reads the file up to line {@code lastLine}, and returns the format detected from those lines. */
+    FileFormat run(int lastLine) throws IOException, E {
+        try (Table table = file.open()) {
+            for (Table.Line line = table.next(); line != null && line.number() <= lastLine; line = table.next()) {
+                if (line.number() > file.headerLine()) {
+                    readLine(line);
+                } else if (line.number() < file.headerLine() && !line.isBlank() && !TableFile.isSeparatorLine(line)) {
+                    readTitle(line.text());
+                }
+            }
+        }
+        if (saleLines > 0 && splitAmounts == saleLines) {
+            throw new UnusableFile("file-commas");
+        }
+        for (Map.Entry<Integer, Boolean> column : onlySerialDays.entrySet()) {
+            if (column.getValue()
+                    && !MEASUREMENT_HEADING
+                            .matcher(columns.name(column.getKey()))
+                            .find()) {
+                throw columns.unknownDateError(column.getKey());
+            }
+        }
+        return detector.format(
+                options.order() != null
+                        ? options.order()
+                        : options.answers().order().orElse(null),
+                tables.repeatedSections(),
+                orders.remaining());
+    }
+
+    private void readTitle(String text) {
+        idGenerators.forEach(idGenerator -> idGenerator.addTitle(text));
+        tables.endSection(text);
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addTitle(text);
+        }
+    }
+
+    private void readLine(Table.Line line) throws IOException, E {
+        if (line.isBlank() || TableFile.isSeparatorLine(line)) {
+            tables.endSection();
+            return;
+        }
+        String id = ids == null ? null : ids.get();
+        for (SaleIdGenerator idGenerator : idGenerators) {
+            idGenerator.add(line);
+        }
+        reportEncoding(line.text());
+        if (columns.isRepeatedHeader(line.cells())) {
+            inOtherTable = false;
+            tables.endSection("");
+        } else if (columns.isOtherHeader(line.cells())) {
+            inOtherTable = true;
+            visitor.bad(new InvalidLine(
+                            "other-table", "another table begins here: delete it, or import it as a file of its own")
+                    .at(line));
+        } else if (!inOtherTable) {
+            switch (totals.classify(line, format, visitor)) {
+                case TOTAL -> {
+                    if (columns.text(Field.AMOUNT, line.cells()).isEmpty()) {
+                        tables.endSection(line.text());
+                    } else {
+                        tables.endSection();
+                    }
+                }
+                case SENTENCE -> tables.endSection(line.text());
+                case SALE -> readSale(line, id);
+            }
+        }
+    }
+
+    private void readSale(Table.Line line, String id) throws IOException, E {
+        OrderLineMerger.Item item = orders.add(line, dateAbove);
+        if (item != null && item.first() != line.number()) {
+            readAdditionalItem(item);
+            return;
+        }
+        detectFormat(line);
+        checkOtherColumns(line);
+        int firstLine = tables.registerLine(line.number());
+        boolean repeated = format.repeatedTables().contains(firstLine);
+        if (repeated && line.number() == firstLine) {
+            visitor.bad(new InvalidLine(
+                            "repeated-table",
+                            "from here on, lines repeat or sum up other sales of this file, or are no sales: delete them")
+                    .at(line));
+        }
+        try {
+            SaleRow row = parser.parse(format, dateAbove, id);
+            if (ids == null) {
+                tables.add(row);
+            }
+            if (!repeated) {
+                acceptSale(line, row, item != null);
+            }
+        } catch (InvalidLine e) {
+            if (!repeated) {
+                if (ambiguityDetector != null && line.fault() == null) {
+                    ambiguityDetector.addExcluded(line, parser.groupKey(format, dateAbove), item != null, e);
+                }
+                if (e.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
+                    noteOnce("free", line);
+                }
+                visitor.bad(e.at(line));
+            }
+        }
+    }
+
+    private void acceptSale(Table.Line line, SaleRow row, boolean beginsOrder) throws E {
+        BigDecimal amount = new BigDecimal(row.amount());
+        totals.add(amount, line);
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addSale(line, parser.groupKey(format, dateAbove), beginsOrder, row);
+            String ownId = parser.text(Field.ID);
+            if (ownId.isEmpty()) {
+                idGenerators.forEach(SaleIdGenerator::markLastLineWithoutId);
+            } else {
+                suppliedIds.add(ownId, line.text());
+            }
+        }
+        visitor.sale(row);
+    }
+
+    /** Reads a line that belongs, or may belong, to an order whose total was counted at an earlier line. */
+    private void readAdditionalItem(OrderLineMerger.Item item) throws E {
+        Table.Line line = item.whole();
+        parser.setLine(line);
+        if (item.isGuess()) {
+            rejectRepeatedTotal(line, item.fault());
+            return;
+        }
+        noteOnce("order", line);
+        Long left = format.orders().get(item.first());
+        boolean isCause = left != null && left == OrderLineMerger.UNCLEAR && item.fault() != null;
+        if (ambiguityDetector != null) {
+            ambiguityDetector.addAdditionalItem(line, item.first(), left, isCause ? item.fault() : null);
+        }
+        if (isCause && !item.fault().reason().equals(EntryClassifier.VOIDED)) {
+            visitor.bad(item.fault().at(line));
+        }
+    }
+
+    /**
+     * Rejects a line that may repeat the total of the order above it. If the line is left out for a reason of its own,
+     * such as a refund, that reason is reported instead.
+     */
+    private void rejectRepeatedTotal(Table.Line line, InvalidLine fault) throws E {
+        if (ambiguityDetector != null && fault == null) {
+            ambiguityDetector.addRepeatedOrder(line, parser.groupKey(format, dateAbove));
+        } else if (ambiguityDetector != null) {
+            ambiguityDetector.addExcluded(line, parser.groupKey(format, dateAbove), false, fault);
+        }
+        String question = "{}: the total of the whole order again, or one more item?";
+        visitor.bad(
+                (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT))).at(line));
+    }
+
+    private void noteOnce(String word, Table.Line line) {
+        if (reportedNotes.add(word)) {
+            visitor.note(word, line.number());
+        }
+    }
+
+    /**
+     * Rejects the file if a line has both a debit and a credit, or if there is no date column but an unrecognized
+     * column holds dates.
+     */
+    private void checkOtherColumns(Table.Line line) throws UnusableFile {
+        if (columns.hasTwoAmounts(line.cells())) {
+            throw columns.debitCreditError();
+        }
+        for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknown()) {
+            String text = Columns.cell(line.cells(), index);
+            if (text.length() > ParsedDate.MAX_LENGTH || !DATE.matcher(text).matches()) {
+                continue;
+            }
+            boolean isDate = parser.parseDate(text).isPresent();
+            if (DECIMAL_NUMBER.matcher(text).matches()) {
+                onlySerialDays.merge(index, isDate, Boolean::logicalAnd);
+            } else if (isDate) {
+                throw columns.unknownDateError(index);
+            }
+        }
+    }
+
+    /** Notes once that the encoding is a guess, with the first word that is not ASCII as an example. */
+    private void reportEncoding(String text) {
+        if (!encodingReported && !TextNormalizer.isAscii(text)) {
+            encodingReported = true;
+            String example = Stream.of(text.split("[;,\\t|\"]"))
+                    .filter(word -> !TextNormalizer.isAscii(word))
+                    .findFirst()
+                    .orElse("");
+            visitor.note("encoding", file.guessedEncoding().get(), SafeText.of(example));
+        }
+    }
+
+    private void detectFormat(Table.Line line) {
+        String day = parser.text(Field.DATE);
+        Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
+        if (ids == null && line.fault() == null) {
+            String amount = parser.text(Field.AMOUNT);
+            detector.add(day, read, amount, line.cells(), parser.kinds().isPayment(line.cells()));
+            saleLines++;
+            boolean isSplit = file.hasCommas()
+                    && splitAmounts == saleLines - 1
+                    && amount.matches("\\d+")
+                    && columns.textAfter(Field.AMOUNT, line.cells()).matches("\\d{2}");
+            splitAmounts += isSplit ? 1 : 0;
+        }
+        if (format.carriesDatesDown() && !day.isEmpty()) {
+            dateAbove = read.flatMap(days -> days.in(format.order())).orElse(null);
+        }
+    }
+}

@@ -1,0 +1,275 @@
+package dev.regente.sales.file.id;
+
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Table;
+import java.io.ByteArrayOutputStream;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
+import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Generates ids for the sales that have none, from the content of the whole file and the position of the line, so that the same file
+ * always gives the same ids.
+ *
+ * <p>The rules must never change, even if the parser accepts more formats: the servers keep earlier imports under these ids. Lines in the
+ * strict format that all versions read are "regular" and hashed by their values; all others are hashed as plain text.
+ */
+public final class SaleIdGenerator {
+    private static final int MAX_IRREGULAR_BYTES = 1 << 20;
+    private static final Map<Field, Integer> MAX_LENGTHS = Map.of(Field.PRODUCT, 100, Field.NOTE, 200);
+    private static final List<DateTimeFormatter> DAYS = List.of(
+            DateTimeFormatter.ofPattern("uuuu-MM-dd").withResolverStyle(ResolverStyle.STRICT),
+            DateTimeFormatter.ofPattern("dd/MM/uuuu").withResolverStyle(ResolverStyle.STRICT),
+            DateTimeFormatter.ofPattern("ddMMuuuu").withResolverStyle(ResolverStyle.STRICT));
+
+    private static final Pattern PLAIN_AMOUNT = Pattern.compile("\\d{1,8}(?:[.,]\\d{1,2})?");
+
+    private static final Pattern GENERATED_ID =
+            Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-3[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
+
+    public static final Pattern VALID_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+    private final Columns columns;
+    private final MessageDigest regular = sha256();
+    private final MessageDigest overflowDigest = sha256();
+    /** The digest of the columns that sale ids do not depend on, such as the receipt number. */
+    private final MessageDigest details = sha256();
+
+    private boolean hasDetails;
+    private final BitSet isIrregular = new BitSet();
+    private final StringBuilder content = new StringBuilder();
+    private String firstPosition;
+    private Digests digests;
+    private final ByteArrayOutputStream irregular = new ByteArrayOutputStream();
+    private final Cache<String> amounts = new Cache<>(SaleIdGenerator::normalizeAmount);
+    private final Cache<String> days = new Cache<>(SaleIdGenerator::normalizeDate);
+    private final Cache<String> sellers = new Cache<>(text -> text.replaceAll("[\\s.-]", ""));
+    private boolean overflowed;
+    private int regularLines;
+    private int irregularLines;
+
+    public SaleIdGenerator(Columns columns) {
+        this.columns = columns;
+    }
+
+    /** Adds the next line that is not blank. */
+    public void add(Table.Line line) {
+        content.setLength(0);
+        if (line.fault() == null && line.cells().size() == columns.header().size() && appendIfRegular(line.cells())) {
+            regular.update(content.toString().getBytes(StandardCharsets.UTF_8));
+            addDetails(line.cells());
+            regularLines++;
+        } else {
+            line.text().lines().forEach(text -> addIrregular((text.strip() + "\0").getBytes(StandardCharsets.UTF_8)));
+            isIrregular.set(regularLines + irregularLines++);
+        }
+    }
+
+    /** Records that the line added last is a sale for which the file supplies no id. */
+    public void markLastLineWithoutId() {
+        if (firstPosition == null) {
+            boolean last = isIrregular.get(regularLines + irregularLines - 1);
+            firstPosition = last ? "+" + (irregularLines - 1) : String.valueOf(regularLines - 1);
+        }
+    }
+
+    /** Returns the position of the first sale without an id of its own; null if there is none. */
+    public String firstPosition() {
+        return firstPosition;
+    }
+
+    /** Returns the ids of the lines in the order in which they were added, one for each call. */
+    public Supplier<String> ids(String digest) {
+        return new Supplier<>() {
+            private int regularIds;
+            private int irregularIds;
+
+            @Override
+            public String get() {
+                boolean next = isIrregular.get(regularIds + irregularIds);
+                return id(digest, next ? "+" + irregularIds++ : String.valueOf(regularIds++));
+            }
+        };
+    }
+
+    /** Adds a title above the headings, which may name the till. */
+    public void addTitle(String text) {
+        content.setLength(0);
+        appendDetail(content.append("title"), 0, text);
+        updateDetails();
+    }
+
+    private void addDetails(List<String> cells) {
+        content.setLength(0);
+        for (int i = 0; i < cells.size(); i++) {
+            if (!columns.isPartOfId(i)) {
+                int start = content.length();
+                appendDetail(content.append(i), start, cells.get(i));
+            }
+        }
+        updateDetails();
+    }
+
+    private void updateDetails() {
+        hasDetails |= content.length() > 0;
+        details.update(content.toString().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Appends a cell in a form that survives being saved again by a spreadsheet: without punctuation and without
+     * leading or trailing zeros.
+     *
+     * @param start the index in {@code text} at which the cell's key begins; the key is removed if the normalized cell
+     *     is empty
+     */
+    private static void appendDetail(StringBuilder text, int start, String cell) {
+        int empty = text.append(':').length();
+        for (int i = 0; i < cell.length(); i++) {
+            char next = cell.charAt(i);
+            boolean leadingZero = next == '0' && (i == 0 || !Character.isDigit(cell.charAt(i - 1)));
+            if (Character.isLetterOrDigit(next) && !leadingZero) {
+                text.append(Character.toLowerCase(next));
+            }
+        }
+        while (text.charAt(text.length() - 1) == '0') {
+            text.setLength(text.length() - 1);
+        }
+        if (text.length() == empty) {
+            text.setLength(start);
+        } else {
+            text.append('\0');
+        }
+    }
+
+    private void addIrregular(byte[] text) {
+        overflowed |= irregular.size() > MAX_IRREGULAR_BYTES;
+        if (overflowed) {
+            overflowDigest.update(text);
+        } else {
+            irregular.writeBytes(text);
+        }
+    }
+
+    /**
+     * Appends the normalized values of a line to {@link #content}. Returns false if the line is not in the strict
+     * format.
+     */
+    private boolean appendIfRegular(List<String> cells) {
+        for (Field field : Field.ID_FIELDS) {
+            String cell = columns.textForId(field, cells);
+            String text = cell.indexOf('\'') < 0 ? cell : cell.replaceAll("(^|;)'('*[=+@-])", "$1$2");
+            if (text.length() > MAX_LENGTHS.getOrDefault(field, Integer.MAX_VALUE)) {
+                return false;
+            }
+            String plain =
+                    switch (field) {
+                        case ID -> text.isEmpty() || VALID_ID.matcher(text).matches() ? text : null;
+                        case STORE -> text.isEmpty() ? null : text;
+                        case AMOUNT -> amounts.apply(text);
+                        case DATE -> days.apply(text);
+                        case SELLER -> sellers.apply(text);
+                        default -> text;
+                    };
+            if (plain == null) {
+                return false;
+            }
+            content.append(plain).append('\0');
+        }
+        return !columns.textForId(Field.VOIDED, cells).equals("yes");
+    }
+
+    private static String normalizeAmount(String text) {
+        String digits = text;
+        if (!PLAIN_AMOUNT.matcher(text).matches()) {
+            digits = text.replaceAll("[\\s\u00A0]", "").replaceFirst("^R\\$", "");
+            if (digits.matches("\\d{1,3}(\\.\\d{3})+,\\d{1,2}")) {
+                digits = digits.replace(".", "");
+            } else if (digits.matches("\\d{1,3}(,\\d{3})+\\.\\d{1,2}")) {
+                digits = digits.replace(",", "");
+            }
+            if (!PLAIN_AMOUNT.matcher(digits).matches()) {
+                return null;
+            }
+        }
+        BigDecimal amount = new BigDecimal(digits.replace(',', '.')).setScale(2);
+        return amount.signum() == 0 ? null : amount.toPlainString();
+    }
+
+    private static String normalizeDate(String text) {
+        if (text.indexOf(':') >= 0) {
+            return null; // no format has a time; this avoids a slow exception for each line
+        }
+        for (DateTimeFormatter format : DAYS) {
+            try {
+                return text.isEmpty() ? text : LocalDate.parse(text, format).toString();
+            } catch (DateTimeParseException e) {
+                // try the next format
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The digests of a file.
+     *
+     * @param sales covers the recorded fields; sale ids are derived from it
+     * @param all covers all columns, and so distinguishes two files with equal sales, such as those of two tills
+     */
+    public record Digests(String sales, String all) {}
+
+    /** Returns the digests of all lines; call it after the last one was added. */
+    public Digests digests() {
+        if (digests != null) {
+            return digests;
+        }
+        regular.update(irregular.toByteArray());
+        if (overflowed) {
+            regular.update(overflowDigest.digest());
+        }
+        String sales = HexFormat.of().formatHex(regular.digest());
+        digests = new Digests(sales, hasDetails ? sales + HexFormat.of().formatHex(details.digest()) : sales);
+        return digests;
+    }
+
+    /** Returns the id of the sale at a position of the file with this digest. */
+    public static String id(String digest, String position) {
+        return UUID.nameUUIDFromBytes((digest + ":" + position).getBytes(StandardCharsets.UTF_8))
+                .toString();
+    }
+
+    /** Returns whether an id was generated here and not read from a file. */
+    public static boolean isGenerated(String id) {
+        return GENERATED_ID.matcher(id).matches();
+    }
+
+    /** Returns the positions of all lines added. */
+    public Stream<String> positions() {
+        return Stream.concat(
+                IntStream.range(0, regularLines).mapToObj(String::valueOf),
+                IntStream.range(0, irregularLines).mapToObj(i -> "+" + i));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package dev.regente.sales.file.model;
+
+/**
+ * A line of a file that is not a valid sale.
+ *
+ * @param line the line number, starting at 1
+ * @param reason the message key, assigned by the server or by the parser
+ * @param detail the message in English
+ * @param text the line as it is in the file, for the file of rejected lines
+ * @param value the wrong value in the line, or an empty text
+ */
+public record BadLine(int line, String reason, String detail, String text, String value) {
+    /** Creates a bad line whose error is not caused by a single value. */
+    public BadLine(int line, String reason, String detail, String text) {
+        this(line, reason, detail, text, "");
+    }
+}

@@ -1,0 +1,110 @@
+package dev.regente.sales.file.model;
+
+import dev.regente.sales.table.TextNormalizer;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The known stores and sellers. Looks them up by the text in a file, which may be an id, an id whose leading zeros a
+ * spreadsheet removed, or a name.
+ */
+public final class Catalog {
+    private static final int CPF_LENGTH = 11;
+
+    private final Map<String, Place> stores;
+    private final Map<String, Place> sellers;
+    private final Map<String, String> storesByName;
+    private final Map<String, String> sellersByName;
+    private final boolean acceptsAll;
+
+    private Catalog(List<Place> stores, List<Place> sellers, boolean acceptsAll) {
+        this.stores = byId(stores);
+        this.sellers = byId(sellers);
+        this.acceptsAll = acceptsAll;
+        storesByName = byName(stores);
+        sellersByName = byName(sellers);
+    }
+
+    /** Creates a catalog of known stores and sellers. */
+    public static Catalog of(List<Place> stores, List<Place> sellers) {
+        return new Catalog(stores, sellers, false);
+    }
+
+    /** Creates a catalog that accepts every id. */
+    public static Catalog acceptingAll() {
+        return new Catalog(List.of(), List.of(), true);
+    }
+
+    private static Map<String, Place> byId(Collection<Place> places) {
+        Map<String, Place> found = new HashMap<>();
+        places.forEach(place -> found.put(place.id(), place));
+        return found;
+    }
+
+    /** Returns the ids by name; an empty text for a name that is not unique. */
+    private static Map<String, String> byName(Collection<Place> places) {
+        Map<String, String> found = new HashMap<>();
+        for (Place place : places) {
+            found.merge(normalize(place.name()), place.id(), (one, other) -> "");
+            found.putIfAbsent(normalize(withoutZeros(place.id())), place.id());
+        }
+        return found;
+    }
+
+    private static String normalize(String name) {
+        return TextNormalizer.normalize(name).replaceAll("\\s+", " ").strip();
+    }
+
+    private static String withoutZeros(String id) {
+        return id.matches("0+\\d+") ? id.replaceFirst("^0+(?=\\d)", "") : id;
+    }
+
+    /** Returns the id of the store if there is exactly one. */
+    public Optional<String> onlyStore() {
+        return stores.size() == 1 ? stores.keySet().stream().findFirst() : Optional.empty();
+    }
+
+    /** Returns the id of a store; empty if it is unknown, and an empty text if several stores have this name. */
+    public Optional<String> findStore(String written) {
+        return acceptsAll || stores.containsKey(written)
+                ? Optional.of(written)
+                : Optional.ofNullable(storesByName.get(normalize(written)));
+    }
+
+    /** Returns the CPF of a seller; empty if it is unknown, and an empty text if several sellers have this name. */
+    public Optional<String> findSeller(String written) {
+        // a program that took the CPF for a number may have added thousands separators or a final ".0"
+        String digits = written.replaceFirst("[.,]0$", "").replaceAll("[\\s\u00A0.,/-]", "");
+        String padded = digits.matches("\\d{8,10}") ? "0".repeat(CPF_LENGTH - digits.length()) + digits : digits;
+        if (acceptsAll || sellers.isEmpty()) {
+            return Optional.of(digits.matches("\\d+") ? padded : written);
+        }
+        return sellers.containsKey(padded)
+                ? Optional.of(padded)
+                : Optional.ofNullable(sellersByName.get(normalize(written)));
+    }
+
+    /** Returns whether each sale must name its seller, because a manager imports the sales of others. */
+    public boolean needsSeller() {
+        return !sellers.isEmpty();
+    }
+
+    /** Returns the name of a store, or the id if the store is unknown. */
+    public String storeName(String id) {
+        return stores.containsKey(id) ? stores.get(id).name() : id;
+    }
+
+    /** Returns whether a text is the name or id of a known store. */
+    public boolean hasStore(String store) {
+        return !acceptsAll && findStore(store).filter(id -> !id.isEmpty()).isPresent();
+    }
+
+    /** Returns whether the name or id of a known store starts with this text. */
+    public boolean isStorePrefix(String text) {
+        String start = normalize(text);
+        return storesByName.keySet().stream().anyMatch(name -> name.startsWith(start));
+    }
+}

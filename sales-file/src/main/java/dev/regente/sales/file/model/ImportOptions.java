@@ -1,0 +1,55 @@
+package dev.regente.sales.file.model;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ParsedDate;
+import java.nio.charset.Charset;
+import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The user's options for reading a file. A null value is detected from the file.
+ *
+ * @param sheet the sheet of a workbook, by name or number
+ * @param encoding the encoding of text
+ * @param order the order of day and month in 02/11/2026
+ * @param store the store of lines without one
+ * @param seller the seller of lines without one
+ * @param zone the time zone of the shop
+ * @param renamed replacement headings, by original heading. They determine the roles of columns and, unlike answers,
+ *     affect generated ids
+ * @param answers the roles of columns and the meanings of values
+ */
+public record ImportOptions(
+        String sheet,
+        Charset encoding,
+        ParsedDate.Order order,
+        String store,
+        String seller,
+        ZoneId zone,
+        Map<String, String> renamed,
+        Answers answers) {
+    /** No options: everything is detected from the file. */
+    public static final ImportOptions NONE = new ImportOptions(null, null, null, null, null);
+
+    /** Creates options that use this machine's time zone. */
+    public ImportOptions(String sheet, Charset encoding, ParsedDate.Order order, String store, String seller) {
+        this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), Answers.NONE);
+    }
+
+    /** Returns a copy with other answers. */
+    public ImportOptions with(Answers given) {
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, renamed, given);
+    }
+
+    public ImportOptions withStore(String id) {
+        return new ImportOptions(sheet, encoding, order, id, seller, zone, renamed, answers);
+    }
+
+    /** Returns a copy that ignores the column with this heading. */
+    public ImportOptions ignoring(String heading) {
+        Map<String, String> names = new HashMap<>(renamed);
+        names.put(heading, "");
+        return new ImportOptions(sheet, encoding, order, store, seller, zone, names, answers);
+    }
+}

@@ -1,0 +1,14 @@
+package dev.regente.sales.file.model;
+
+/**
+ * The optional fields of a sale. A text is null if it is not given.
+ *
+ * @param returned whether goods were returned and the amount was paid out
+ * @param original for a return, the id of the original sale
+ * @param payment the payment method
+ * @param customer the customer's name
+ */
+public record SaleDetails(boolean returned, String original, String payment, String customer) {
+    /** No value for any of these fields. */
+    public static final SaleDetails NONE = new SaleDetails(false, null, null, null);
+}

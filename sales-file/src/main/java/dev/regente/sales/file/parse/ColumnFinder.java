@@ -1,0 +1,39 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Finds columns that have no role of their own in the import, but help to tell which lines belong to one order. */
+public final class ColumnFinder {
+    private static final Pattern ORDER = Pattern.compile("((n|no|num|numero|id|cod|codigo)( d[aeo]l?)? )?"
+            + "(pedido|order|orden|venda|venta|cupom|comanda|nota fiscal|nfc? ?e?|invoice|receipt|recibo|ticket|fatura|factura)"
+            + "( (id|n|no|number|numero|code|fiscal|name|ref))?");
+    private static final Pattern PAYMENT_DATE = Pattern.compile(
+            "(data|dt|dia|fecha|date)( ?(d[aeo]|of))? ?(pagamento|pagto|pgto|pago|quitacao|recebimento|cobro|payment|paid)"
+                    + "|(pag[oa]|quitad[oa]|pagad[oa]|recebid[oa]) (em|el)|(paid|payment) ?(at|on|date)( utc)?|bezahlt am|zahlungsdatum");
+
+    private ColumnFinder() {}
+
+    /** Returns the columns whose headings say that they have the numbers of orders. */
+    public static List<Integer> findOrderNumberColumns(Columns columns) {
+        List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
+        columns.unknown().stream()
+                .filter(index -> ORDER.matcher(columns.name(index)).matches())
+                .forEach(named::add);
+        return named;
+    }
+
+    /** Returns the column that may have the dates of payment; -1 if there is none. */
+    public static int findPaymentDateColumn(Columns columns) {
+        return IntStream.range(0, columns.names().size())
+                .filter(index -> columns.unknown().contains(index)
+                        || columns.field(index).isPresent())
+                .filter(index -> PAYMENT_DATE.matcher(columns.name(index)).matches())
+                .findFirst()
+                .orElse(columns.has(Field.PAID) ? columns.first(Field.PAID) : -1);
+    }
+}

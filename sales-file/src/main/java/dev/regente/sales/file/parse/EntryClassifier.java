@@ -1,0 +1,343 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.TextNormalizer;
+import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Classifies a line as a sale, a return or neither. It considers every column that can tell: the status, the entry
+ * type, the debit/credit indicator and the refunded amount. A line is invalid if these are unclear or contradict each
+ * other.
+ */
+public final class EntryClassifier {
+    /** The reason for leaving out a line whose sale was voided. */
+    public static final String VOIDED = "line-voided";
+
+    /** The reason for leaving out a line with a value that the user said to skip. */
+    public static final String SKIPPED = "line-skipped";
+
+    /** The reason for leaving out a line whose amount is zero. */
+    public static final String ZERO_AMOUNT = "line-free";
+
+    /** The reason for rejecting a line that could be a sale, a return or neither. */
+    public static final String UNCLEAR = "unclear-kind";
+    /** The reason for rejecting a partly refunded sale whose remaining amount is unknown. */
+    static final String PARTIAL_REFUND = "partly-refunded";
+
+    private static final Set<String> YES =
+            Set.of("yes y sim s true 1 x verdadeiro voided estornada estornado cancelada cancelado".split(" "));
+
+    private static final Pattern ZERO = Pattern.compile("\\D{0,3}[0.,]+");
+    private static final Set<String> NO = Set.of("", "no", "n", "nao", "false", "0", "falso", "-");
+
+    private static final String CANCELLED = "(?<!nao |not )\\bcancel(ad[ao]|l?ed)\\b";
+    /** Words for shipping. In a status with one of them, "pending" refers to the delivery and not to the payment. */
+    public static final String SHIPPING =
+            "envio|entrega|frete|retirada|coleta|separacao|ship|fulfil|deliver|pickup|dispatch";
+
+    private static final String RETURNED = "devoluc|estorn|reembols|refund|chargeback";
+
+    /** The meanings of a value in the entry type column. The first constant whose pattern matches applies. */
+    private enum Kind {
+        NONE("^$"),
+        CANCELLED(EntryClassifier.CANCELLED),
+        /** An exchange of goods, or a return that was undone, such as a chargeback that the shop won. */
+        DOUBTFUL("\\b(troca|exchange|cambio|umtausch)\\b|revers|"
+                + "refund.fail|(cancel\\w*|estorno) d[ae] (devolu|estorn|reembols)"),
+        RETURN("(?<!sem |no )\\b(" + RETURNED
+                + "|return|dev\\b|ruckerstatt|erstatt|retour|gutschrift|contesta|disput|cancel|storn|nota de credito"
+                + "|credit (note|memo))|_refund"),
+        /** Neither a sale nor a return, but another entry of a till or bank. */
+        OTHER_ENTRY(
+                "\\b(payout|sangria|suprimento|saque|retirada|withdraw|tarifa|taxas?\\b|(\\w+_)?fees?\\b|despesa|expense|saldo\\b"
+                        + "|balance|adjustment|ajuste|antecipa)"),
+        DEBIT("^(d|deb|debito|debit)$"),
+        /** A payment method. If the column contains payment methods, "debit" in it means a debit card. */
+        PAYMENT("\\b(pix|dinheiro|cash|boleto|voucher|vale|cartao|card|cheque|transferencia)\\b"),
+        SALE("^(venda|sale|charge)\\b"),
+        OTHER("");
+
+        private final Pattern pattern;
+
+        Kind(String regex) {
+            this.pattern = Pattern.compile(regex);
+        }
+
+        static Kind of(String text) {
+            String plain = TextNormalizer.normalize(text);
+            return Arrays.stream(values())
+                    .filter(kind -> kind.pattern.matcher(plain).find())
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private static final Set<Kind> REVERSED = Set.of(Kind.CANCELLED, Kind.DOUBTFUL, Kind.RETURN);
+
+    /** The meaning of a value in the status column. */
+    private record Status(boolean reversed, boolean partly, boolean pending) {
+        private static final Pattern REVERSED = Pattern.compile(
+                "(?<!nao |sem |not |no |nicht )\\b(cancel|estorn|devolvid|reembols|anulad|annul|refund|void|chargeback|storn"
+                        + "|erstatte|recusad|negad|denegad|inutilizad|declined|failed|abgelehnt|falh|rejeitad|rejected|expirad"
+                        + "|expired|disput|contestad|abandon|unpaid|nao (pag|aprovad|autorizad|capturad)"
+                        + "|not (paid|approved|captured))");
+
+        private static final Pattern PARTIAL_REFUND = Pattern.compile("parcial|partial|teilweise");
+        private static final Pattern PENDING = Pattern.compile(
+                "^(?!.*(" + SHIPPING
+                        + ")).*\\b(pend(ente|iente|ing|encia)|aguard|awaiting|on.hold|uncaptured|incomplet|em analise|in review)");
+
+        static Status of(String text) {
+            String plain = TextNormalizer.normalize(text);
+            return new Status(
+                    REVERSED.matcher(plain).find(),
+                    PARTIAL_REFUND.matcher(plain).find(),
+                    PENDING.matcher(plain).find());
+        }
+    }
+
+    /** The second or a later instalment, such as 2/3. */
+    private static final Pattern LATER_INSTALMENT = Pattern.compile("0*([2-9]|[1-9]\\d+) ?(/|de|of) ?\\d+");
+
+    private static final Pattern DEBIT =
+            Pattern.compile("d|dr|db|dbit|deb(ito|it)?|-|s|saida|salida|out|soll|cargo|debe|egreso");
+
+    private static final Pattern CREDIT =
+            Pattern.compile("c|cr|crdt|cred(ito|it)?|\\+|e|entrada|in|h|haben|abono|haber|ingreso");
+
+    /** Matches a text that mentions a return in a column with another purpose, such as the product or the note. */
+    private static final Pattern RETURN_TEXT =
+            Pattern.compile("(" + RETURNED + "|devol|devuelt|dev\\b)\\w*(?! (em )?ate).*|return(s|ed)?");
+
+    /** Matches bank statement lines that are not customer payments, such as balances and fees. */
+    private static final Pattern BALANCE = Pattern.compile(
+            "(?iu)(saldo (anterior|inicial|final|do|del|em|atual)|(opening|closing) balance|tarifa)\\b.*");
+
+    private final Columns columns;
+    private final boolean cards;
+    private final Cache<Status> statuses = new Cache<>(Status::of);
+    private final Cache<Kind> kinds = new Cache<>(Kind::of);
+    private final Cache<Boolean> returnTexts = new Cache<>(
+            text -> RETURN_TEXT.matcher(TextNormalizer.normalize(text)).matches());
+
+    private final Cache<Boolean> balances =
+            new Cache<>(text -> BALANCE.matcher(text).matches());
+
+    EntryClassifier(Columns columns) {
+        this.columns = columns;
+        cards = columns.hasCards();
+    }
+
+    /** Returns whether a kind of entry or a status is known to say that a sale was returned, exchanged or cancelled. */
+    static boolean isReversal(String text) {
+        return REVERSED.contains(Kind.of(text)) || Status.of(text).reversed();
+    }
+
+    /** Returns whether a kind of entry is known to be neither a sale nor a return. */
+    static boolean isOtherEntry(String text) {
+        return Kind.of(text) == Kind.OTHER_ENTRY;
+    }
+
+    /** Returns whether a status says that a sale may not be paid yet. */
+    static boolean isPending(String text) {
+        return Status.of(text).pending();
+    }
+
+    /** Returns whether the line's entry type is a payment method. If so, "debit" in that column means a debit card. */
+    public boolean isPayment(List<String> cells) {
+        return kind(cells) == Kind.PAYMENT;
+    }
+
+    private Kind kind(List<String> cells) {
+        return kinds.apply(columns.text(Field.KIND, cells));
+    }
+
+    /**
+     * Returns the amount that the shop received: negative for a return, and reduced by any partial refund.
+     *
+     * @param meaning the user's answer for this line, or null
+     */
+    BigDecimal signedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
+            throws InvalidLine {
+        checkStatus(cells);
+        BigDecimal remaining = subtractRefund(amount, cells, format);
+        if (remaining.compareTo(amount) == 0) {
+            checkVoided(cells);
+        }
+        int sign = meaning == Meaning.RETURN ? -1 : sign(cells, format);
+        if (remaining.signum() > 0 && sign >= 0) {
+            boolean isRefunded = remaining.compareTo(amount) != 0; // a refund explains texts that mention one
+            checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
+        }
+        return sign < 0 && remaining.signum() > 0 ? remaining.negate() : remaining;
+    }
+
+    private void checkStatus(List<String> cells) throws InvalidLine {
+        String text = columns.text(Field.STATUS, cells);
+        Status status = statuses.apply(text);
+        if (kind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
+            throw voided();
+        }
+        if (status.reversed() && columns.text(Field.REFUNDED, cells).isEmpty()) {
+            throw partlyRefunded(text);
+        }
+        if (columns.has(Field.PAID) && normalizedValues(Field.PAID, cells).anyMatch(this::isUnpaid)) {
+            throw new InvalidLine(VOIDED, "this sale was not paid");
+        }
+    }
+
+    private void checkVoided(List<String> cells) throws InvalidLine {
+        String written = columns.text(Field.VOIDED, cells);
+        if (NO.contains(written)) {
+            return;
+        }
+        for (String word : normalizedValues(Field.VOIDED, cells).toList()) {
+            if (isYes(word)) {
+                throw voided();
+            }
+            if (!isNoOrZero(word)) {
+                throw new InvalidLine("bad-voided-word", "{} says neither yes nor no: was this sale voided?", written);
+            }
+        }
+    }
+
+    /** Returns the texts of a field, which may have several columns. */
+    private Stream<String> normalizedValues(Field field, List<String> cells) {
+        String written = columns.text(field, cells);
+        return written.isEmpty()
+                ? Stream.empty()
+                : Stream.of(TextNormalizer.normalize(written).split(" / "));
+    }
+
+    /** Returns whether a cell means yes. A date, such as the date of a cancellation, also does. */
+    private static boolean isYes(String word) {
+        return YES.contains(word)
+                || ParsedDate.parseCell(word, false, ZoneId.systemDefault()).isPresent();
+    }
+
+    private static boolean isNoOrZero(String word) {
+        return NO.contains(word) || ZERO.matcher(word).matches();
+    }
+
+    private boolean isUnpaid(String word) {
+        return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).reversed();
+    }
+
+    public static InvalidLine voided() {
+        return new InvalidLine(VOIDED, "this sale was voided");
+    }
+
+    static InvalidLine partlyRefunded(String value) {
+        return new InvalidLine(PARTIAL_REFUND, "part of this sale was paid back: write what is left", value);
+    }
+
+    private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
+        String written = columns.text(Field.REFUNDED, cells);
+        if (isNoOrZero(written) || amount.signum() < 0) {
+            return amount;
+        }
+        // A column headed "refunded" may hold either amounts or yes/no flags.
+        List<String> flags = normalizedValues(Field.VOIDED, cells)
+                .filter(EntryClassifier::isYes)
+                .toList();
+        List<String> sums = normalizedValues(Field.REFUNDED, cells)
+                .filter(word -> !isNoOrZero(word) && !flags.contains(word))
+                .toList();
+        if (sums.isEmpty()) {
+            return amount;
+        }
+        BigDecimal refunded = (sums.size() > 1
+                        ? Optional.<BigDecimal>empty()
+                        : Money.parse(sums.get(0), format.decimals()))
+                .map(BigDecimal::abs)
+                .orElseThrow(() -> partlyRefunded(written));
+        if (refunded.compareTo(amount) == 0) {
+            throw voided();
+        }
+        if (refunded.compareTo(amount) > 0 || columns.hasNetAmounts()) {
+            throw partlyRefunded(written);
+        }
+        return amount.subtract(refunded);
+    }
+
+    /** Returns -1 for a return, 1 for a sale, and 0 if no column indicates either. */
+    private int sign(List<String> cells, FileFormat format) throws InvalidLine {
+        Kind kind = kind(cells);
+        boolean payments = cards || format.typesArePayments();
+        if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
+            throw unclearKind(columns.text(Field.KIND, cells));
+        }
+        if (kind == Kind.OTHER_ENTRY) {
+            throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.text(Field.KIND, cells));
+        }
+        String side = DebitCreditDetector.normalize(columns.text(Field.SIDE, cells));
+        if (side.isEmpty() || payments) {
+            return kind == Kind.RETURN ? -1 : kind == Kind.SALE ? 1 : 0;
+        }
+        boolean debit = DEBIT.matcher(side).matches();
+        boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
+        if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
+            throw unclearKind(columns.text(Field.SIDE, cells));
+        }
+        return debit ? -1 : 1;
+    }
+
+    /**
+     * Rejects a line with a positive amount if its product, its note or an unrecognized column suggests that it is not
+     * a sale.
+     */
+    private void checkOtherTexts(List<String> cells, boolean isSale, boolean isRefunded, FileFormat format)
+            throws InvalidLine {
+        for (Map.Entry<Integer, String> out : format.debitMarkers().entrySet()) {
+            String text = Columns.cell(cells, out.getKey());
+            if (DebitCreditDetector.normalize(text).equals(out.getValue())) {
+                throw unclearKind(text);
+            }
+        }
+        for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
+            String text = columns.text(field, cells);
+            if (!isSale && returnTexts.apply(text)) {
+                throw unclearKind(text);
+            }
+        }
+        for (int index : columns.unknown()) {
+            String text = Columns.cell(cells, index);
+            if (columns.hasInstalmentAmounts() && LATER_INSTALMENT.matcher(text).matches()) {
+                throw new InvalidLine(
+                        "instalment",
+                        "{}: the amount is that of the whole sale, and counts for the first instalment",
+                        text);
+            }
+            if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
+                throw unclearKind(text);
+            }
+            if (TextNormalizer.beginsWithLetter(text) && balances.apply(text)) {
+                throw new InvalidLine("no-sale", "{} is neither a sale nor a return", text);
+            }
+            if (TextNormalizer.beginsWithLetter(text)
+                    && ((!isSale && returnTexts.apply(text))
+                            || (!isRefunded
+                                    && text.indexOf(' ') < 0
+                                    && statuses.apply(text).reversed()))) {
+                throw unclearKind(text);
+            }
+        }
+    }
+
+    private static InvalidLine unclearKind(String text) {
+        return new InvalidLine(UNCLEAR, "{}: is this a sale, a return, or neither?", text);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.UnusableFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Detects the formats of dates and amounts from the lines of a file. */
+public final class FormatDetector {
+    /** The reason for rejecting a file whose dates could be either day-first or month-first. */
+    public static final String DAYS_UNCLEAR = "file-days-unclear";
+
+    private final boolean semicolons;
+
+    /** In a workbook cells may be real dates, and numbers have a decimal point in every country. */
+    private final boolean workbook;
+
+    private String onlyDayFirst;
+    private String onlyMonthFirst;
+    private String ambiguous;
+    private boolean commas;
+    private boolean points;
+    private String last = "";
+    private boolean firstHasDate;
+    private boolean hasBlankDates;
+    private boolean hasRepeatedDates;
+    private boolean hasLines;
+    private boolean hasRealDates;
+    private boolean hasDayAboveTwelve;
+    private boolean typesArePayments;
+    private final DebitCreditDetector debitMarkers;
+    private final boolean cards;
+    private int fields = Integer.MAX_VALUE;
+
+    public FormatDetector(TableFile file) {
+        debitMarkers = new DebitCreditDetector(file.columns());
+        cards = file.columns().hasCards();
+        semicolons = file.hasSemicolons();
+        workbook = file.isWorkbook();
+    }
+
+    /**
+     * Adds a line that is a sale, valid or not.
+     *
+     * @param isPayment whether the line's entry type is a payment method
+     */
+    public void add(String day, Optional<ParsedDate> read, String amount, List<String> cells, boolean isPayment) {
+        fields = Math.min(fields, cells.size());
+        debitMarkers.add(cells);
+        typesArePayments |= isPayment;
+        Money.Decimals decimals = workbook && amount.indexOf(',') < 0 ? Money.Decimals.UNKNOWN : Money.decimals(amount);
+        commas |= decimals == Money.Decimals.COMMA;
+        points |= decimals == Money.Decimals.POINT;
+        firstHasDate |= !hasLines && !day.isEmpty();
+        hasLines = true;
+        if (day.isEmpty()) {
+            hasBlankDates = true;
+            return;
+        }
+        hasRepeatedDates |= day.equals(last);
+        last = day;
+        if (read.isPresent()) {
+            ParsedDate days = read.get();
+            if (workbook && day.equals(String.valueOf(days.dayFirst()))) {
+                hasRealDates = true;
+                hasDayAboveTwelve |= days.dayFirst().getDayOfMonth() > 12;
+                return;
+            }
+            onlyDayFirst = days.monthFirst() == null && onlyDayFirst == null ? day : onlyDayFirst;
+            onlyMonthFirst = days.dayFirst() == null && onlyMonthFirst == null ? day : onlyMonthFirst;
+            ambiguous = days.isAmbiguous() && ambiguous == null ? day : ambiguous;
+        }
+    }
+
+    /**
+     * Returns the format of the file.
+     *
+     * @param chosen the order given by the user, or null
+     * @param repeatedTables the first lines of tables that repeat the sales above them
+     * @throws UnusableFile if day and month could be swapped and nothing shows their order
+     */
+    public FileFormat format(ParsedDate.Order chosen, Set<Integer> repeatedTables, Map<Integer, Long> orders)
+            throws UnusableFile {
+        Money.Decimals decimals =
+                commas == points ? Money.Decimals.UNKNOWN : commas ? Money.Decimals.COMMA : Money.Decimals.POINT;
+        boolean hasDates = !last.isEmpty();
+        boolean carriesDatesDown = hasDates && firstHasDate && hasBlankDates && !hasRepeatedDates;
+        ParsedDate.Order order = chosen != null ? chosen : order();
+        return new FileFormat(
+                order,
+                hasDates,
+                carriesDatesDown,
+                decimals,
+                fields,
+                typesArePayments,
+                repeatedTables,
+                debitMarkers.findDebitMarkers(cards || typesArePayments),
+                orders);
+    }
+
+    private ParsedDate.Order order() throws UnusableFile {
+        if (hasRealDates && !hasDayAboveTwelve && onlyDayFirst != null) {
+            // a spreadsheet that expects the month first reads 02/11 as the 11th of February, and keeps 13/11 as text
+            throw new UnusableFile("file-days-swapped", SafeText.of(onlyDayFirst));
+        }
+        if (onlyDayFirst != null && onlyMonthFirst != null) {
+            throw new UnusableFile("file-days-mixed", SafeText.of(onlyDayFirst), SafeText.of(onlyMonthFirst));
+        }
+        if (onlyDayFirst != null || onlyMonthFirst != null || ambiguous == null) {
+            return onlyMonthFirst != null ? ParsedDate.Order.MONTH_FIRST : ParsedDate.Order.DAY_FIRST;
+        }
+        // countries with decimal commas do not write the month first
+        if (commas || (semicolons && !points)) {
+            return ParsedDate.Order.DAY_FIRST;
+        }
+        throw new UnusableFile(DAYS_UNCLEAR, SafeText.of(ambiguous));
+    }
+}

@@ -1,0 +1,263 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.file.text.HashedTextMap;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ColumnLabels;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.Table;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Merges the lines of a multi-item order into one sale, which is recorded at the order's first line. The order total
+ * may be written once or repeated on each item's line.
+ *
+ * <p>Any line of an order may carry a refund or a cancellation. The file is therefore read twice: the first pass
+ * computes the remaining amount of each order, and the second pass applies it.
+ */
+public final class OrderLineMerger {
+    /**
+     * The remaining amount of an order that was cancelled or fully refunded. Positive remaining amounts are in cents.
+     */
+    public static final long VOIDED = 0;
+    /** Used in place of a remaining amount if the user chose to skip one of the order's values. */
+    static final long SKIPPED = -1;
+    /** Used in place of a remaining amount if an unknown part of the order was refunded. */
+    public static final long UNCLEAR = -2;
+
+    /** The line errors that are resolved if any line of the same order states the refunded amount. */
+    public static final Set<String> REFUND_REASONS =
+            Set.of(EntryClassifier.VOIDED, EntryClassifier.PARTIAL_REFUND, EntryClassifier.UNCLEAR);
+
+    /**
+     * A line together with the order that it belongs to.
+     *
+     * @param first the number of the first line of its order
+     * @param whole the line, with its empty store, date and amount cells filled in from the order's first line
+     * @param fault why this line would not be imported on its own, or null
+     * @param isGuess true if the equal amount is the only sign that this line repeats the order total
+     */
+    public record Item(int first, Table.Line whole, InvalidLine fault, boolean isGuess) {}
+
+    /** The state of an order that has a refund, a cancellation or an error on some line. Amounts are in cents. */
+    private static final class Order {
+        private long total;
+        private boolean hasSeveral;
+        private long refunds;
+        private long lastRefund;
+        private boolean refundsDiffer;
+        private boolean isPerItem;
+        private boolean hasVoided;
+        private boolean hasValidLine;
+        private boolean needsRefund;
+        private boolean isSkipped;
+        private boolean isUnclear;
+
+        /**
+         * Returns the cents that remain after refunds, or one of the special values such as {@link
+         * OrderLineMerger#SKIPPED}.
+         *
+         * @param perLine whether the file gives refunds for single items, and not again for the whole order on each
+         *     line
+         */
+        long remaining(boolean perLine) {
+            long refund = perLine && (refunds <= total || refundsDiffer) ? refunds : lastRefund;
+            if (isSkipped || (hasVoided && !hasValidLine)) {
+                return isSkipped ? SKIPPED : VOIDED;
+            }
+            return isUnclear || (needsRefund && refund == 0) || refund > total ? UNCLEAR : total - refund;
+        }
+    }
+
+    private final Columns columns;
+    private final FileFormat format;
+    private final SaleParser parser;
+    /** The column with the numbers of orders; -1 if each line is a sale of its own. */
+    private final int column;
+    /**
+     * The first line of each order, as encoded by {@link #encodeLine}. Null unless the user gave {@code --once-per}.
+     */
+    private final HashedTextMap firstLines;
+
+    private final LateRefundMatcher laterRefunds;
+    private final int paymentDateColumn;
+    private final boolean mergesRepeats;
+    private final boolean suspectsRepeats;
+    private final Map<Integer, Order> orders = new HashMap<>();
+
+    /** The first line of the current order, or null. */
+    private Table.Line firstLineOfOrder;
+
+    private String orderKey = "";
+    private String orderGroup = "";
+    /**
+     * Whether the lines of the current order have different amounts. If so, a missing amount is an error and is not
+     * inherited.
+     */
+    private boolean hasItemAmounts;
+
+    public OrderLineMerger(Columns columns, Answers answers, FileFormat format, SaleParser parser) {
+        this.columns = columns;
+        this.format = format;
+        this.parser = parser;
+        firstLines = answers.oncePer().isPresent() ? new HashedTextMap() : null;
+        laterRefunds = new LateRefundMatcher(columns, format.decimals());
+        paymentDateColumn = ColumnFinder.findPaymentDateColumn(columns);
+        boolean isOpen = !answers.coversOrders() && columns.has(Field.ORDER);
+        mergesRepeats = isOpen && columns.hasOrderTotals();
+        suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
+        column = answers.oncePer()
+                .map(label -> ColumnLabels.find(columns.header(), label))
+                .orElseGet(() -> !columns.hasTotals()
+                        ? -1
+                        : ColumnFinder.findOrderNumberColumns(columns).stream()
+                                .findFirst()
+                                .orElse(
+                                        columns.unknown().contains(0)
+                                                        && columns.name(0).equals("name")
+                                                ? 0
+                                                : -1));
+    }
+
+    /** Adds the next sale line and leaves the parser positioned on it. Returns null if the line belongs to no order. */
+    public Item add(Table.Line line, LocalDate dateAbove) {
+        parser.setLine(line);
+        String number = column < 0 ? "" : Columns.cell(line.cells(), column);
+        if (number.isEmpty()) {
+            firstLineOfOrder = null;
+            return null;
+        }
+        boolean hasNumberAbove =
+                firstLineOfOrder != null && number.equals(Columns.cell(firstLineOfOrder.cells(), column));
+        boolean lacksAmount = parser.text(Field.AMOUNT).isEmpty();
+        Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
+        parser.setLine(whole);
+        Item item = add(whole, number, parser.groupKey(format, dateAbove), lacksAmount);
+        parser.setLine(line);
+        return item;
+    }
+
+    private Table.Line inheritCells(Table.Line line) {
+        List<String> cells = new ArrayList<>(line.cells());
+        List<Integer> shared = new ArrayList<>(columns.tills());
+        Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
+                .filter(field -> columns.text(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
+                .forEach(field -> shared.addAll(columns.indexes(field)));
+        shared.add(paymentDateColumn);
+        shared.removeIf(
+                index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());
+        shared.forEach(index -> cells.set(index, Columns.cell(firstLineOfOrder.cells(), index)));
+        return new Table.Line(line.number(), cells, line.text(), line.fault());
+    }
+
+    private Item add(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
+        String place = number + '\n' + storeAndDay;
+        long total =
+                Money.toCents(columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
+        InvalidLine fault = null;
+        long remaining = total;
+        try {
+            remaining = Money.toCents(parser.lineAmount(format));
+        } catch (InvalidLine e) {
+            fault = e;
+        }
+        long refund = laterRefunds.refundCents(line.cells());
+        boolean isReturn = total < 0 || (remaining < 0 && refund == 0);
+        String key = place + '\n' + total + (isReturn ? "-" : "");
+        boolean followsHead = firstLineOfOrder != null && key.equals(orderKey);
+        if (total == 0 || (lacksAmount && !followsHead)) {
+            return null;
+        }
+        long first = encodeLine(line);
+        if (firstLines != null) {
+            long earlier = firstLines.putIfAbsent(key, first);
+            first = earlier == 0 ? first : earlier;
+            if (!isReturn) {
+                laterRefunds.add(number, storeAndDay, total, line.cells(), (int) (first / 2));
+            }
+        } else if (followsHead && (mergesRepeats || lacksAmount)) {
+            first = encodeLine(firstLineOfOrder);
+        } else if (followsHead && suspectsRepeats) {
+            return new Item(firstLineOfOrder.number(), line, fault, true);
+        }
+        if (!followsHead || first / 2 == line.number()) {
+            if (firstLineOfOrder != null && firstLines == null) {
+                orders.computeIfPresent(firstLineOfOrder.number(), (any, above) -> above.hasSeveral ? above : null);
+            }
+            hasItemAmounts = firstLineOfOrder != null && place.equals(orderGroup) && !followsHead;
+            firstLineOfOrder = line;
+            orderKey = key;
+            orderGroup = place;
+        }
+        if (!isReturn) {
+            updateOrder(line, first, total, refund, fault);
+        }
+        return new Item((int) (first / 2), line, fault, false);
+    }
+
+    /**
+     * Encodes a line as {@code 2 * lineNumber + (hasStatus ? 1 : 0)}. The flag matters because a line with an empty
+     * status does not contradict a cancellation on another line of its order.
+     */
+    private long encodeLine(Table.Line line) {
+        boolean hasStatus = !columns.has(Field.STATUS)
+                || !columns.text(Field.STATUS, line.cells()).isEmpty();
+        return 2L * line.number() + (hasStatus ? 1 : 0);
+    }
+
+    private void updateOrder(Table.Line line, long first, long total, long refund, InvalidLine fault) {
+        int number = (int) (first / 2);
+        boolean isFirst = number == line.number();
+        Order order = orders.get(number);
+        if (order == null) {
+            if (fault == null && refund == 0) {
+                return;
+            }
+            order = new Order();
+            order.total = total;
+            order.lastRefund = isFirst ? refund : 0;
+            order.hasValidLine = !isFirst && first % 2 == 1;
+            orders.put(number, order);
+        }
+        String reason = fault == null ? "" : fault.reason();
+        order.hasSeveral |= !isFirst;
+        order.refunds += refund;
+        order.refundsDiffer |= refund != order.lastRefund;
+        order.isPerItem |= order.refundsDiffer || (refund > 0 && isPriceOfItem(line, refund));
+        order.lastRefund = refund;
+        order.hasVoided |= reason.equals(EntryClassifier.VOIDED);
+        order.hasValidLine |= !reason.equals(EntryClassifier.VOIDED) && encodeLine(line) % 2 == 1;
+        order.isSkipped |= reason.equals(EntryClassifier.SKIPPED);
+        order.needsRefund |= REFUND_REASONS.contains(reason);
+        order.isUnclear |= fault != null && !REFUND_REASONS.contains(reason);
+    }
+
+    private boolean isPriceOfItem(Table.Line line, long refund) {
+        return columns.unknown().stream()
+                .filter(columns::isPrice)
+                .flatMap(index -> Money.parse(Columns.cell(line.cells(), index), format.decimals()).stream())
+                .anyMatch(price -> Money.toCents(price) == refund);
+    }
+
+    /**
+     * Returns the remaining amount of each order that cannot be determined from its first line alone, by the number of
+     * that line.
+     */
+    public Map<Integer, Long> remaining() {
+        boolean perLine = orders.values().stream().anyMatch(order -> order.hasSeveral && order.isPerItem);
+        Map<Integer, Long> remaining = new HashMap<>();
+        orders.forEach((first, order) -> remaining.put(first, order.remaining(perLine)));
+        Map<Integer, Long> joined = laterRefunds.mergeRefunds(remaining);
+        remaining.keySet().removeIf(first -> !orders.get(first).hasSeveral);
+        remaining.putAll(joined);
+        return remaining;
+    }
+}

@@ -1,0 +1,424 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.file.id.SaleIdGenerator;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleDetails;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.text.CsvLine;
+import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.ParsedDate;
+import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.TextNormalizer;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Converts one line of a file to a sale, or throws {@link InvalidLine} with the reason. Call {@link #setLine} before
+ * the other methods.
+ */
+public final class SaleParser {
+    private static final int PRODUCT_LIMIT = 100;
+    private static final int NOTE_LIMIT = 200;
+    private static final int PAYMENT_LIMIT = 40;
+    private static final int CUSTOMER_LIMIT = 100;
+    private static final int ID_LIMIT = 64;
+
+    private static final Pattern OTHER_CURRENCY = Pattern.compile("(?i)[€£]|eur|us\\$|usd");
+
+    /** An amount with cents. */
+    private static final Pattern CENTS = Pattern.compile("[\\d.,]*\\d[.,]\\d{2}");
+
+    /** An amount with one separator and three digits after it. */
+    private static final Pattern THREE_DECIMALS = Pattern.compile("[^.,]*+(?<=\\d)[.,]\\d{3}[^\\d.,]*+");
+
+    private static final Pattern SPACES = Pattern.compile("\\s++");
+
+    /** Fields that never contain an amount. */
+    private static final Set<Field> NON_NUMERIC_FIELDS =
+            Set.of(Field.PAYMENT, Field.CUSTOMER, Field.STATUS, Field.KIND);
+
+    /** Fields that may contain an amount, such as the change that a customer got. */
+    private static final Set<Field> FREE_TEXT_FIELDS = Set.of(Field.PRODUCT, Field.NOTE);
+
+    private static final Pattern EXPONENT = Pattern.compile("(\\d)[.,](\\d+)[eE]\\+(\\d{1,2})");
+
+    /** A code that a spreadsheet converted to a number, so that its last digits are lost. */
+    private static final String DAMAGED_CODE = ".*\\d[.,]?[eE]\\+\\d{2}.*";
+
+    private final TableFile file;
+    private final Columns columns;
+    private final Catalog catalog;
+    private final ImportOptions options;
+    private final Cache<Optional<ParsedDate>> days;
+    private final Cache<Optional<String>> stores;
+    private final Cache<Optional<String>> sellers;
+
+    /** The latest valid date: tomorrow, because the servers may be in a later time zone. */
+    private final LocalDate latestDate;
+
+    private final Cache<String> currencies = new Cache<>(Money::currency);
+
+    private final EntryClassifier kinds;
+    private Table.Line line;
+    private final ValueAnswers meanings;
+
+    /**
+     * The currency that all sales must have. With {@code --guess} it is empty until the first line names a currency.
+     */
+    private String currency;
+
+    public SaleParser(TableFile file, Catalog catalog, ImportOptions options) {
+        this.file = file;
+        this.columns = file.columns();
+        this.catalog = catalog;
+        this.options = options;
+        latestDate = LocalDate.now(options.zone()).plusDays(1);
+        kinds = new EntryClassifier(columns);
+        meanings = new ValueAnswers(columns, options.answers());
+        currency = options.answers().isGuessing() ? "" : options.answers().currency();
+        boolean utc = columns.hasTimesInUtc();
+        days = new Cache<>(text ->
+                ParsedDate.parseCell(utc ? ParsedDate.inUtc(text) : text, file.uses1904Dates(), options.zone()));
+        stores = new Cache<>(name -> catalog.findStore(options.answers().store(name)));
+        sellers = new Cache<>(catalog::findSeller);
+    }
+
+    /** Sets the line to parse. */
+    public void setLine(Table.Line next) {
+        line = next;
+    }
+
+    /** Returns the text of a field, without the apostrophes that an export puts before formulas. */
+    public String text(Field field) {
+        String text = columns.text(field, line.cells());
+        return text.indexOf('\'') < 0 ? text : CsvLine.unescape(text, file.hasSemicolons());
+    }
+
+    public EntryClassifier kinds() {
+        return kinds;
+    }
+
+    public ValueAnswers meanings() {
+        return meanings;
+    }
+
+    public Optional<ParsedDate> parseDate(String written) {
+        return days.apply(written);
+    }
+
+    /**
+     * Returns the sale in this line.
+     *
+     * @param dateAbove the date for a line without one; null for the current date of the server
+     * @param id the id for a sale without one
+     */
+    public SaleRow parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLine {
+        checkFields(format);
+        Long remaining = format.orders().get(line.number());
+        if (meanings.meaning(line.cells()) == Meaning.SKIP
+                || (remaining != null && remaining == OrderLineMerger.SKIPPED)) {
+            throw skipped();
+        }
+        String store = parseStore();
+        BigDecimal amount = remaining == null ? lineAmount(format) : remainingOrderAmount(remaining, format);
+        String given = text(Field.ID);
+        if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
+            throw new InvalidLine("bad-id", "{} is no id like a UUID", given);
+        }
+        String original = text(Field.ORIGINAL);
+        if (original.length() > ID_LIMIT) {
+            throw new InvalidLine("bad-id", "{} is no id like a UUID", original);
+        }
+        if (!original.isEmpty() && amount.signum() > 0) {
+            throw new InvalidLine("no-return", "only a return, with an amount below zero, names an original sale");
+        }
+        SaleDetails details = new SaleDetails(
+                amount.signum() < 0,
+                original.isEmpty() ? null : original,
+                shorten(oneLine(Field.PAYMENT), PAYMENT_LIMIT),
+                shorten(oneLine(Field.CUSTOMER), CUSTOMER_LIMIT));
+        return new SaleRow(
+                line.number(),
+                given.isEmpty() ? id : given,
+                store,
+                amount.toPlainString(),
+                parseSaleDate(format, dateAbove),
+                parseSeller(),
+                textWithinLimit(Field.PRODUCT, PRODUCT_LIMIT),
+                textWithinLimit(Field.NOTE, NOTE_LIMIT),
+                line.text(),
+                details);
+    }
+
+    private void checkFields(FileFormat format) throws InvalidLine {
+        if (line.fault() != null) {
+            String detail =
+                    switch (line.fault()) {
+                        case "line-too-long" -> "longer than 2000 characters";
+                        case "line-quotes" -> "text after a closing quote";
+                        case "line-cut" -> "the file ends in the middle of this line";
+                        default -> "a quote is not closed";
+                    };
+            throw new InvalidLine(line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail);
+        }
+        List<String> cells = line.cells();
+        int width = columns.header().size();
+        if (isShifted(format)) {
+            throw new InvalidLine(
+                    "line-fields", "a separator inside a text seems to have moved the amount: put the text in quotes");
+        }
+        boolean more = cells.size() > width
+                && ((!file.isWorkbook() && cells.size() > format.fields())
+                        || cells.subList(width, cells.size()).stream().anyMatch(cell -> !cell.isEmpty()));
+        if (more || cells.size() <= columns.lastRequired()) {
+            throw new InvalidLine(
+                    "line-fields",
+                    cells.size() + " fields, not " + width
+                            + " (an amount with a comma needs quotes, or semicolons between"
+                            + " the fields; a text with a separator needs quotes)");
+        }
+    }
+
+    /** Returns whether a separator inside a text seems to have moved the amount to the next column. */
+    private boolean isShifted(FileFormat format) {
+        String after = columns.textAfter(Field.AMOUNT, line.cells());
+        if (file.isWorkbook()
+                || !TextNormalizer.hasDigit(after, '0')
+                || !CENTS.matcher(after).matches()) {
+            return false;
+        }
+        Optional<Field> next = columns.fieldAfter(Field.AMOUNT);
+        // Two of three signs are enough: the next column holds free text, the line has extra fields, and the supposed
+        // amount has no cents.
+        int fields = Math.min(columns.header().size(), format.fields());
+        long signs = Stream.of(
+                        next.filter(FREE_TEXT_FIELDS::contains).isPresent(),
+                        line.cells().size() > fields,
+                        !CENTS.matcher(text(Field.AMOUNT)).matches())
+                .filter(sign -> sign)
+                .count();
+        return signs > 1 || next.filter(NON_NUMERIC_FIELDS::contains).isPresent();
+    }
+
+    private String parseStore() throws InvalidLine {
+        String written = text(Field.STORE);
+        if (written.isEmpty() && options.store() != null) {
+            written = options.store();
+        }
+        if (written.isEmpty()) {
+            throw new InvalidLine("bad-store", "no store");
+        }
+        Optional<String> found = stores.apply(written);
+        String name = found.isPresent() ? written : SafeText.of(written);
+        String id = found.orElseThrow(() -> new InvalidLine("unknown-store", "there is no store " + name, name));
+        if (id.isEmpty()) {
+            throw new InvalidLine(
+                    "ambiguous-store",
+                    "there is more than one store " + name + ": give its id, as 'stores' lists it",
+                    name);
+        }
+        return id;
+    }
+
+    /** Returns a key made of the line's store, till and date. Order numbers are unique only within such a group. */
+    public String groupKey(FileFormat format, LocalDate dateAbove) {
+        String day = text(Field.DATE);
+        List<String> till = columns.tills().stream()
+                .map(index -> Columns.cell(line.cells(), index))
+                .toList();
+        return text(Field.STORE)
+                + till
+                + '\n'
+                + (day.isEmpty()
+                        ? String.valueOf(dateAbove)
+                        : parseDate(day)
+                                .flatMap(read -> read.in(format.order()))
+                                .map(LocalDate::toString)
+                                .orElse(day));
+    }
+
+    private static InvalidLine skipped() {
+        return new InvalidLine(EntryClassifier.SKIPPED, "this line is skipped");
+    }
+
+    private BigDecimal remainingOrderAmount(long cents, FileFormat format) throws InvalidLine {
+        if (cents == OrderLineMerger.VOIDED) {
+            throw EntryClassifier.voided();
+        }
+        if (cents != OrderLineMerger.UNCLEAR) {
+            return Money.fromCents(cents);
+        }
+        try {
+            lineAmount(format);
+        } catch (InvalidLine e) {
+            if (!e.reason().equals(EntryClassifier.VOIDED)) {
+                throw e;
+            }
+        }
+        throw EntryClassifier.partlyRefunded("");
+    }
+
+    /** Returns the amount of this line alone, ignoring other lines of its order. It is negative for a return. */
+    BigDecimal lineAmount(FileFormat format) throws InvalidLine {
+        Meaning meaning = meanings.meaning(line.cells());
+        if (meaning == Meaning.SKIP) {
+            throw skipped();
+        }
+        String written = text(Field.AMOUNT);
+        Optional<BigDecimal> read = columns.amount(line.cells(), format.decimals());
+        BigDecimal amount = read.orElse(BigDecimal.ZERO);
+        if (read.isPresent() && amount.signum() == 0) {
+            // A zero amount on a line with a product or other details is a free item. On an otherwise empty line it is
+            // probably a typing error.
+            boolean isItem =
+                    line.cells().stream().filter(cell -> !cell.isEmpty()).count() > 2
+                            || !text(Field.PRODUCT).isEmpty();
+            throw new InvalidLine(
+                    isItem ? EntryClassifier.ZERO_AMOUNT : "bad-amount",
+                    "{} is no amount of a sale, which cannot be zero",
+                    written);
+        }
+        if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
+            throw otherCurrency(written);
+        }
+        if (amount.signum() == 0 || (written.startsWith("00") && written.matches("00\\d+"))) {
+            boolean doubtful =
+                    amount.signum() != 0 || THREE_DECIMALS.matcher(written).matches();
+            throw doubtful
+                    ? new InvalidLine(
+                            "unclear-amount",
+                            "{} is no amount that is clear: thousands, or three decimals? Write it like 1234.00",
+                            written)
+                    : new InvalidLine("bad-amount", "{} is no amount like 199.90", written);
+        }
+        String other = currencies.apply(text(Field.CURRENCY));
+        currency = currency.isEmpty() ? other : currency;
+        if (!other.isEmpty() && !other.equals(currency)) {
+            throw new InvalidLine("other-currency", "{} is not the currency of the shop", text(Field.CURRENCY));
+        }
+        return kinds.signedAmount(
+                amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
+    }
+
+    private static InvalidLine otherCurrency(String written) {
+        return new InvalidLine(
+                "other-currency",
+                "{} is another currency: write the number alone, in that of the other sales",
+                written);
+    }
+
+    private String parseSaleDate(FileFormat format, LocalDate dateAbove) throws InvalidLine {
+        String written = text(Field.DATE);
+        if (written.isEmpty()) {
+            if (dateAbove == null && format.hasDates()) {
+                throw new InvalidLine("no-date", "no date, though other lines have one");
+            }
+            return dateAbove == null ? null : dateAbove.toString();
+        }
+        LocalDate day = parseDate(written)
+                .flatMap(read -> read.in(format.order()))
+                .orElseThrow(() -> new InvalidLine("bad-date", "{} is no day that exists", written));
+        if (day.isAfter(latestDate)) {
+            throw new InvalidLine("future-date", "the date " + day + " is in the future", written);
+        }
+        return day.toString();
+    }
+
+    private String parseSeller() throws InvalidLine {
+        String written = expandExponent(TextNormalizer.truncate(text(Field.SELLER)));
+        if (written.isEmpty() && options.seller() != null) {
+            written = options.seller();
+        }
+        if (written.isEmpty()) {
+            if (catalog.needsSeller()) {
+                throw new InvalidLine("no-seller", "no seller");
+            }
+            return null;
+        }
+        Optional<String> found = sellers.apply(written);
+        String name = found.isPresent() ? written : SafeText.of(written);
+        if (isDamaged(written)) {
+            throw new InvalidLine(
+                    "damaged-seller", "a spreadsheet cut the CPF to " + name + ": format the column as text", name);
+        }
+        String cpf = found.orElseThrow(() -> new InvalidLine("unknown-seller", "there is no seller " + name, name));
+        if (cpf.isEmpty()) {
+            throw new InvalidLine("ambiguous-seller", "there is more than one seller " + name + ": give the CPF", name);
+        }
+        return cpf;
+    }
+
+    /** Converts a number such as 3.4567890123E+10 to its digits if none of them is lost. */
+    private static String expandExponent(String written) {
+        if (written.indexOf('+') < 0) {
+            return written;
+        }
+        Matcher number = EXPONENT.matcher(written);
+        return number.matches() && number.group(2).length() == Integer.parseInt(number.group(3))
+                ? number.group(1) + number.group(2)
+                : written;
+    }
+
+    private String textWithinLimit(Field field, int limit) throws InvalidLine {
+        String text = oneLine(field);
+        if (text.length() > limit) {
+            String name = field.name().toLowerCase(Locale.ROOT);
+            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit);
+        }
+        return text.isEmpty() ? null : text;
+    }
+
+    private String oneLine(Field field) {
+        String text = text(field);
+        return hasControl(text)
+                ? SPACES.matcher(text)
+                        .replaceAll(
+                                gap -> gap.group().contains("\n") || gap.group().contains("\r") ? " " : "$0")
+                        .replaceAll("\\p{Cntrl}", " ")
+                : text;
+    }
+
+    private static boolean hasControl(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Truncates a text to the limit; null if it is empty. Web shops write whole sentences into these fields, and the
+     * beginning is enough.
+     */
+    private static String shorten(String text, int limit) {
+        if (text.length() <= limit) {
+            return text.isEmpty() ? null : text;
+        }
+        int end = Character.isHighSurrogate(text.charAt(limit - 2)) ? limit - 2 : limit - 1;
+        return text.substring(0, end).strip() + "…";
+    }
+
+    /** Returns whether a spreadsheet converted a code to a number and lost its last digits. */
+    public static boolean isDamaged(SaleRow row) {
+        return isDamaged(row.product()) || isDamaged(row.note());
+    }
+
+    private static boolean isDamaged(String text) {
+        return text != null && text.indexOf('+') > 0 && text.matches(DAMAGED_CODE);
+    }
+}

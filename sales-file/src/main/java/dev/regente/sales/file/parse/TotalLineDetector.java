@@ -1,0 +1,127 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.text.SafeText;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TextNormalizer;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes lines that were never meant to be sales: totals, and sentences such as the time of printing. */
+public final class TotalLineDetector {
+    /** The classification of a line. */
+    public enum Kind {
+        SALE,
+        TOTAL,
+        SENTENCE
+    }
+
+    private static final String WORD = "(?:(?:sub|grand)[ -]?)?tota(?:l|is|les|ls)\\b|s[ou]ma\\b|summe\\b";
+    /** Matches a text that starts like a total. Some product names do too. */
+    private static final Pattern TOTAL = Pattern.compile("(?iu)(?:" + WORD + ").*");
+
+    /**
+     * Matches a text that consists only of words used in totals. "Total 90" is excluded, because it is a product name.
+     */
+    private static final Pattern TOTAL_ONLY = Pattern.compile("(?iu)(?=.*\\b(?:" + WORD + "))(?!total \\d{1,3}$)"
+            + "(?:[ :=.,/()-]*+(?:" + WORD + "|(?:geral|general|d[aeo]s?|del|n[ao]|em|at[ée]|a|e|of|the|for|"
+            + "d[ií]a|day|daily|semana|week|m[êe]s|month|monthly|ano|year|per[íi][óo]do|period|ven[dt]as?|sales|"
+            + "lojas?|tienda|store|caixa|caja|turno|vendedora?|seller|valor|importe|amount|bruto|l[íi]quido|recebido|"
+            + "(?:jan|fev|feb|mar|abr|apr|mai|may|jun|jul|ago|aug|set|sep|out|oct|nov|dez|dec)\\p{L}*)\\b|"
+            + "r\\$|\\d++))++[ :=.,()]*");
+
+    private final Columns columns;
+    private final Catalog catalog;
+    private final Cache<Boolean> stores;
+    private BigDecimal sum = BigDecimal.ZERO;
+    private BigDecimal sinceTotal = BigDecimal.ZERO;
+    private int sales;
+    /** Whether some sale has cells other than its date and amount. */
+    private boolean hasMoreCells;
+
+    public TotalLineDetector(Columns columns, Catalog catalog) {
+        this.columns = columns;
+        this.catalog = catalog;
+        stores = new Cache<>(catalog::hasStore);
+    }
+
+    /** Adds a sale to the expected totals. */
+    public void add(BigDecimal amount, Table.Line line) {
+        sum = sum.add(amount);
+        sinceTotal = sinceTotal.add(amount);
+        sales++;
+        int others = columns.text(Field.DATE, line.cells()).isEmpty() ? 1 : 2;
+        hasMoreCells = hasMoreCells
+                || line.cells().stream().filter(cell -> !cell.isEmpty()).count() > others;
+    }
+
+    /**
+     * Classifies a line. For a line that is not a sale, it also sends a note to {@code visitor} and, after a total,
+     * starts a new subtotal.
+     */
+    public Kind classify(Table.Line line, FileFormat format, SaleVisitor<?> visitor) {
+        if (line.fault() != null) {
+            return Kind.SALE;
+        }
+        BigDecimal amount = columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
+        boolean matchesSum = amount.signum() != 0 && (amount.compareTo(sum) == 0 || amount.compareTo(sinceTotal) == 0);
+        if (!matchesSum && stores.apply(columns.text(Field.STORE, line.cells()))) {
+            return Kind.SALE;
+        }
+        List<String> filled = new ArrayList<>(line.cells());
+        filled.removeIf(String::isEmpty);
+        boolean isBareTotal = filled.size() == 1 && matchesSum && amount.signum() > 0 && (hasMoreCells || sales > 1);
+        if (isBareTotal || isTotal(line.cells(), filled, matchesSum && sales > 1)) {
+            if (matchesSum || amount.signum() == 0) {
+                visitor.note("total", line.number());
+            } else {
+                visitor.note("other-total", line.number(), amount, sum);
+            }
+            sinceTotal = BigDecimal.ZERO;
+            return Kind.TOTAL;
+        }
+        // A lone text is a sentence, unless it starts a store's name: then the line may be a truncated sale.
+        if (filled.size() == 1
+                && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTable(filled.get(0)))
+                && !catalog.isStorePrefix(filled.get(0))
+                && columns.text(Field.AMOUNT, line.cells()).isEmpty()) {
+            visitor.note("left-out", line.number(), SafeText.of(filled.get(0)));
+            return Kind.SENTENCE;
+        }
+        return Kind.SALE;
+    }
+
+    /**
+     * Returns whether a line is labelled as a total.
+     *
+     * @param matchesSum whether the amount is the sum of several sales
+     */
+    private boolean isTotal(List<String> cells, List<String> filled, boolean matchesSum) {
+        if (matchesSum && filled.stream().anyMatch(cell -> isLabel(cell, false))) {
+            return true;
+        }
+        String store = columns.text(Field.STORE, cells);
+        if (!store.isEmpty() && (stores.apply(store) || !isLabel(store, true))) {
+            return false;
+        }
+        List<String> sale = Stream.of(store, columns.text(Field.DATE, cells), columns.text(Field.SELLER, cells))
+                .filter(cell -> !cell.isEmpty())
+                .toList();
+        // goods may have a name such as "Total Flex"
+        boolean mayBeLonger = !sale.isEmpty() || matchesSum;
+        return (sale.isEmpty() ? filled : sale).stream().anyMatch(cell -> isLabel(cell, mayBeLonger));
+    }
+
+    private static boolean isLabel(String cell, boolean mayBeLonger) {
+        String start = TextNormalizer.truncate(cell);
+        return TOTAL_ONLY.matcher(start).matches()
+                || (mayBeLonger && TOTAL.matcher(start).matches());
+    }
+}

@@ -1,0 +1,83 @@
+package dev.regente.sales.file.parse;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.ColumnLabels;
+import dev.regente.sales.table.Columns;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Applies the user's answers about cell values, such as {@code --skip Type=Transfer}, to the lines of a file. Not
+ * thread-safe.
+ */
+public final class ValueAnswers {
+    private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
+    private final Set<Integer> coveredColumns = new HashSet<>();
+    private final Cache<String> keys = new Cache<>(Answers::key);
+    private final Cache<ValueCategory> categories = new Cache<>(ValueCategory::of);
+
+    ValueAnswers(Columns columns, Answers answers) {
+        Map<String, Integer> indexes = new HashMap<>();
+        for (Answers.Value value : answers.values()) {
+            int index = indexes.computeIfAbsent(value.column(), label -> ColumnLabels.find(columns.header(), label));
+            byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
+            if (category(value.value()) != ValueCategory.NOTHING && !ValueCategory.mentionsClosing(value.value())) {
+                coveredColumns.add(index);
+            }
+        }
+    }
+
+    /**
+     * Returns whether the user gave an answer for some value of this column. Answers about empty cells or closing lines
+     * do not count, because they imply nothing about the other values.
+     */
+    public boolean covers(int column) {
+        return coveredColumns.contains(column);
+    }
+
+    public ValueCategory category(String text) {
+        return categories.apply(text);
+    }
+
+    /** Returns the meaning of a value; null if the user gave none. */
+    public Meaning meaning(int column, String text) {
+        Map<String, Meaning> meanings = byColumn.get(column);
+        if (meanings == null) {
+            return null;
+        }
+        Meaning meaning = meanings.get(keys.apply(text));
+        boolean isOther = meaning == null
+                && (category(text) == ValueCategory.UNKNOWN || category(text) == ValueCategory.MOVEMENT);
+        return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
+    }
+
+    /** Returns the meaning of a line; null if the user gave none. */
+    public Meaning meaning(List<String> cells) {
+        Meaning found = null;
+        for (int column : byColumn.keySet()) {
+            Meaning meaning = meaning(column, Columns.cell(cells, column));
+            found = meaning != null && (found == null || meaning.compareTo(found) > 0) ? meaning : found;
+        }
+        return found;
+    }
+
+    /**
+     * Returns the cells with all answered values blanked, so that the built-in keywords cannot override the user's
+     * answer.
+     */
+    List<String> withoutAnsweredValues(List<String> cells) {
+        List<String> rest = new ArrayList<>(cells);
+        for (int column : byColumn.keySet()) {
+            if (column < cells.size() && meaning(column, cells.get(column)) != null) {
+                rest.set(column, "");
+            }
+        }
+        return rest;
+    }
+}

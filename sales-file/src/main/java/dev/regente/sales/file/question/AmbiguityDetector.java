@@ -1,0 +1,233 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.model.ColumnBreakdown;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.parse.InvalidLine;
+import dev.regente.sales.file.parse.OrderLineMerger;
+import dev.regente.sales.file.parse.ValueAnswers;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TextNormalizer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Finds the ambiguities in a file that could make its imported total wrong, and turns them into {@link ImportQuestion}s
+ * for the user. It passes every line to one detector for each kind of ambiguity. It keeps counts and hashes, not the
+ * lines themselves.
+ */
+public final class AmbiguityDetector {
+    /** Columns beyond this number are not examined. */
+    private static final int MAX_COLUMNS = 300;
+
+    private static final int MAX_STORES = 10;
+
+    private static final String CURRENCIES =
+            "(" + UnknownValueDetector.COMMON_CURRENCIES + "|dolares|dollars|euros|pesos)\\b";
+    private static final Pattern IN_HEADING = Pattern.compile("\\b" + CURRENCIES);
+    private static final Pattern IN_TITLE =
+            Pattern.compile("\\b(?:in|em|en|currency|moeda|moneda)\\W{1,5}" + CURRENCIES);
+
+    /**
+     * A line of the file and the result of parsing it.
+     *
+     * @param written the amount in cents as written in the file; 0 if there is none
+     * @param row the resulting sale; null if the line is not imported
+     * @param counted the cents that are imported, negative for a return
+     * @param place the store, till and date, as returned by {@code SaleParser.groupKey}
+     * @param order the number of the first line of its order; 0 if it belongs to no order
+     */
+    public record Entry(List<String> cells, long written, SaleRow row, long counted, String place, int order) {}
+
+    private final Columns columns;
+    private final Answers answers;
+    private final AmountColumnDetector amounts;
+    private final UnknownValueDetector values;
+    private final OrderTotalDetector orders;
+    private final ClosingLineDetector closings;
+    private final UnpaidOrderDetector payments;
+    private final Money.Decimals decimals;
+    /** The default store for lines that name none, or null. */
+    private final String store;
+
+    private final Map<String, ImportQuestion.Choice> unknownStores = new LinkedHashMap<>();
+    private String statedCurrency;
+    private int sales;
+    private long cents;
+
+    public AmbiguityDetector(Columns columns, ImportOptions options, ValueAnswers meanings, Money.Decimals decimals) {
+        this.columns = columns;
+        answers = options.answers();
+        store = options.store();
+        this.decimals = decimals;
+        List<Integer> unknown = columns.unknown().stream()
+                .filter(index -> index < MAX_COLUMNS && !columns.isRenamed(index))
+                .toList();
+        amounts = new AmountColumnDetector(columns, unknown, decimals);
+        values = new UnknownValueDetector(columns, unknown, meanings, answers.currency());
+        orders = new OrderTotalDetector(columns, unknown, decimals);
+        closings = new ClosingLineDetector(columns, unknown, meanings);
+        payments = new UnpaidOrderDetector(columns, meanings);
+        detectCurrency(IN_HEADING, columns.heading(Field.AMOUNT));
+    }
+
+    /** Adds a line above the headings, such as "All amounts in USD". */
+    public void addTitle(String text) {
+        detectCurrency(IN_TITLE, text);
+    }
+
+    private void detectCurrency(Pattern pattern, String text) {
+        Matcher found = pattern.matcher(TextNormalizer.normalize(text));
+        if (found.find() && !found.group(1).equals(answers.currency())) {
+            statedCurrency = found.group(1).toUpperCase(Locale.ROOT);
+        }
+    }
+
+    /** Adds a line that is imported as a sale. */
+    public void addSale(Table.Line line, String place, boolean beginsOrder, SaleRow row) {
+        long counted = Money.toCents(new BigDecimal(row.amount()));
+        Entry entry =
+                new Entry(line.cells(), written(line.cells()), row, counted, place, beginsOrder ? line.number() : 0);
+        sales++;
+        cents += counted;
+        amounts.add(entry);
+        closings.add(entry);
+        payments.add(entry);
+        values.add(entry, null, false);
+        orders.add(entry, true);
+    }
+
+    /** Adds a line that is not imported, with the reason. */
+    public void addExcluded(Table.Line line, String place, boolean beginsOrder, InvalidLine reason) {
+        Entry entry = new Entry(line.cells(), written(line.cells()), null, 0, place, beginsOrder ? line.number() : 0);
+        values.add(entry, reason, false);
+        if (OrderLineMerger.REFUND_REASONS.contains(reason.reason())) {
+            orders.add(entry, true);
+        }
+        String name = Answers.displayText(columns.text(Field.STORE, line.cells()));
+        if (reason.reason().equals("unknown-store") || reason.reason().equals("ambiguous-store")) {
+            addUnknownStore(name, Money.fromCents(entry.written()));
+        }
+    }
+
+    private void addUnknownStore(String name, BigDecimal amount) {
+        if (!name.isEmpty() && (unknownStores.size() < MAX_STORES || unknownStores.containsKey(name))) {
+            unknownStores.merge(
+                    name,
+                    new ImportQuestion.Choice(name, 1, amount, List.of()),
+                    (old, one) -> new ImportQuestion.Choice(
+                            name, old.lines() + 1, old.sum().add(amount), List.of()));
+        }
+    }
+
+    /**
+     * Adds a line of an order other than its first.
+     *
+     * @param remaining the order's remaining cents, or a special value of {@link OrderLineMerger}; null if its full
+     *     total remains
+     * @param cause why this line makes its order unclear, or null
+     */
+    public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLine cause) {
+        long written = written(line.cells());
+        if (remaining == null || remaining > 0 || cause != null) {
+            long counted = cause != null ? 0 : remaining == null ? written : remaining;
+            values.add(new Entry(line.cells(), written, null, counted, "", first), cause, true);
+        }
+    }
+
+    /** Adds a line that was rejected because its amount may repeat the total of its order. */
+    public void addRepeatedOrder(Table.Line line, String place) {
+        orders.add(new Entry(line.cells(), written(line.cells()), null, 0, place, 0), false);
+    }
+
+    private long written(List<String> cells) {
+        return Money.toCents(columns.amount(cells, decimals).orElse(BigDecimal.ZERO));
+    }
+
+    public AmountColumnDetector amounts() {
+        return amounts;
+    }
+
+    /** Returns the sum of the sales. */
+    public BigDecimal total() {
+        return Money.fromCents(cents);
+    }
+
+    /** Returns all questions about the file. Call it after the last line has been added. */
+    public List<ImportQuestion> findQuestions(OptionPreview preview) throws IOException {
+        List<ImportQuestion> found =
+                new ArrayList<>(amounts.findQuestion(preview).stream().toList());
+        if (statedCurrency != null && sales > 0 && !columns.has(Field.CURRENCY)) {
+            ImportQuestion.Choice all = new ImportQuestion.Choice(
+                    statedCurrency, sales, Money.fromCents(cents), List.of("currency=" + statedCurrency));
+            found.add(new ImportQuestion(ImportQuestion.Kind.CURRENCY, "", true, List.of(all)));
+        }
+        found.addAll(values.findQuestions());
+        for (Optional<ImportQuestion> question :
+                List.of(closings.findQuestion(sales, cents, preview), payments.findQuestion())) {
+            question.filter(one -> found.stream()
+                            .noneMatch(asked -> asked.stops() && asked.column().equals(one.column())))
+                    .ifPresent(found::add);
+        }
+        if (!answers.coversOrders()) {
+            orders.findQuestion(amounts.hasOtherColumns(), preview).ifPresent(found::add);
+        }
+        findStoreQuestion(preview).ifPresent(found::add);
+        return found;
+    }
+
+    /**
+     * Returns a question about store names that the servers do not know. If there is a default store, it is offered for
+     * each name, with the sales that this would add.
+     */
+    Optional<ImportQuestion> findStoreQuestion(OptionPreview preview) throws IOException {
+        List<ImportQuestion.Choice> choices = new ArrayList<>();
+        for (ImportQuestion.Choice lines : unknownStores.values()) {
+            var answer = new OptionPreview.Candidate(lines.text(), "store-name=" + lines.text() + "=" + store);
+            List<ImportQuestion.Choice> after = store == null ? List.of() : preview.evaluate(List.of(answer));
+            choices.add(after.stream()
+                    .filter(all -> all.lines() > sales)
+                    .map(all -> answer.with(all.lines() - sales, all.sum().subtract(total())))
+                    .findFirst()
+                    .orElse(lines));
+        }
+        return choices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new ImportQuestion(
+                        ImportQuestion.Kind.STORE, columns.label(columns.first(Field.STORE)), false, choices));
+    }
+
+    /**
+     * Returns possible causes of a total that differs from the expected one: answers that would give the expected
+     * total, and unused columns whose sum equals the difference.
+     */
+    public List<ImportQuestion.Choice> explainDifference(BigDecimal expected, OptionPreview preview)
+            throws IOException {
+        long excess = cents - Money.toCents(expected);
+        List<ImportQuestion.Choice> found = new ArrayList<>(preview.evaluate(values.answersThatRemove(excess)));
+        found.addAll(preview.evaluate(orders.answers()));
+        found.addAll(preview.evaluate(amounts.allCandidates()));
+        found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
+        amounts.unusedColumns().stream()
+                .filter(column -> Math.abs(Money.toCents(column.sum())) == Math.abs(excess))
+                .forEach(found::add);
+        return found;
+    }
+
+    public List<ColumnBreakdown> breakdowns() {
+        return values.breakdowns();
+    }
+}

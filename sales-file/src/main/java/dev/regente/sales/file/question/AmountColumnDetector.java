@@ -1,0 +1,274 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.question.OptionPreview.Candidate;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ColumnLabels;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.Money;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Detects when the column chosen as the sale amount may be the wrong one. The column is chosen by its heading; this
+ * class compares it with the other monetary columns, such as the gross amount or the total after discounts.
+ */
+public final class AmountColumnDetector {
+    private static final int MAX_SHOWN = 10;
+
+    /** A column is no longer examined once it has more non-numeric cells than this, and more of them than amounts. */
+    private static final int MAX_TEXTS = 10;
+
+    private static final Pattern MONEY = Pattern.compile(
+            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|precio|price|betrag|net|liquido|ventas|receita|revenue)\\b");
+
+    private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
+    private static final Pattern NOT_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");
+    /**
+     * Headings of columns that cannot be the sale amount, however large their numbers are. They are still examined if
+     * the chosen column holds net amounts.
+     */
+    private static final Pattern NOT_AN_AMOUNT =
+            Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
+                    + "|weight|troco|change|recebido|tendered|limite?|meta|target|estoque|stock|parcelas?|instal+ments?|pontos|points"
+                    + "|qtde?|quantidade|quantity|hora|time|id|cod|codigo|numero|converted)\\b");
+
+    /** Headings of the final price paid, which may be lower than the amount in the chosen column. */
+    private static final Pattern FINAL =
+            Pattern.compile("^(valor |amount |total )?(total|final|pago|paid|cobrado|charged|a pagar)( geral)?$"
+                    + "|\\b(atualizado|captured|capturado|com desconto|grand total)\\b");
+
+    private static final Pattern DISCOUNT =
+            Pattern.compile("\\b(descontos?|desc|discounts?|descuentos?|rabatt|cupom|coupon|rebates)\\b");
+    private static final Pattern FEE = Pattern.compile("\\b(taxas?|tarifas?|fees?|mdr|comissao|commission)\\b");
+
+    /** Statistics of one column over the lines that are imported. All sums are in cents. */
+    private static final class ColumnSums {
+        private final int index;
+        private int lines;
+        private int texts;
+        private boolean hasCents;
+        private long signed;
+        private long absolute;
+        /** The sum of the chosen column in the lines in which this one has an amount. */
+        private long chosen;
+
+        private int larger;
+        /**
+         * The number of lines where this amount exceeds the chosen one by at most half, as an amount before fees would.
+         */
+        private int slightlyLarger;
+
+        private int smaller;
+
+        ColumnSums(int index) {
+            this.index = index;
+        }
+
+        void add(long cents, AmbiguityDetector.Entry entry) {
+            long size = Math.abs(cents);
+            long other = Math.abs(entry.written());
+            lines++;
+            signed += entry.counted() < 0 ? -size : cents;
+            absolute += size;
+            chosen += other;
+            larger += size > other ? 1 : 0;
+            slightlyLarger += size > other && size <= other * 3 / 2 ? 1 : 0;
+            smaller += size < other ? 1 : 0;
+        }
+    }
+
+    private final Columns columns;
+    private final Money.Decimals decimals;
+    private final ColumnSums chosen;
+    private final UnitPriceDetector unitPrices;
+    private final List<ColumnSums> others = new ArrayList<>();
+
+    AmountColumnDetector(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+        this.columns = columns;
+        this.decimals = decimals;
+        chosen = new ColumnSums(columns.first(Field.AMOUNT));
+        unitPrices = new UnitPriceDetector(columns, decimals);
+        for (int index : unknown) {
+            if (!columns.isQuantity(index)
+                    && (columns.hasNetAmounts()
+                            || !NOT_AN_AMOUNT.matcher(columns.name(index)).find())) {
+                others.add(new ColumnSums(index));
+            }
+        }
+    }
+
+    public void add(AmbiguityDetector.Entry entry) {
+        chosen.add(entry.written(), entry);
+        unitPrices.add(entry);
+        for (ColumnSums column : others) {
+            String text = Columns.cell(entry.cells(), column.index);
+            if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
+                continue;
+            }
+            BigDecimal amount = Money.parse(text, decimals).orElse(null);
+            if (amount == null) {
+                column.texts++;
+            } else if (amount.signum() != 0) {
+                column.hasCents |= text.indexOf(',') >= 0 || text.indexOf('.') >= 0;
+                column.add(Money.toCents(amount), entry);
+            }
+        }
+    }
+
+    private boolean headingMatches(Pattern heading, ColumnSums column) {
+        return heading.matcher(columns.name(column.index)).find();
+    }
+
+    private List<ColumnSums> moneyColumns() {
+        return others.stream()
+                .filter(column -> column.lines > column.texts)
+                .filter(column -> column.hasCents
+                        || isMoneyHeading(columns.name(column.index))
+                        || headingMatches(FEE, column)
+                        || isDiscount(column))
+                .toList();
+    }
+
+    /**
+     * Returns whether a column holds discounts. In Portuguese, "cupom" can also mean a receipt number, which has no
+     * cents.
+     */
+    private boolean isDiscount(ColumnSums column) {
+        return headingMatches(DISCOUNT, column)
+                && !headingMatches(FINAL, column)
+                && (column.hasCents || !columns.name(column.index).equals("cupom"));
+    }
+
+    boolean hasOtherColumns() {
+        return !moneyColumns().isEmpty();
+    }
+
+    static boolean isMoneyHeading(String name) {
+        return MONEY.matcher(name).find() && !NOT_MONEY.matcher(name).find();
+    }
+
+    /** Returns the options for using a column as the amount: unchanged and, for a price, multiplied by the quantity. */
+    static List<Candidate> candidates(List<String> names, List<String> labels, int index) {
+        String label = labels.get(index);
+        Candidate plain = new Candidate(label, Answers.column(Field.AMOUNT, label));
+        String name = names.get(index);
+        boolean mayBePrice = (Headings.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
+        int quantityColumn = Headings.findQuantityColumn(names);
+        return mayBePrice && quantityColumn >= 0
+                ? List.of(plain, new Candidate(label + " × " + labels.get(quantityColumn), Answers.unitPrice(label)))
+                : List.of(plain);
+    }
+
+    private List<Candidate> candidates(Stream<Integer> indexes) {
+        return indexes.distinct()
+                .limit(MAX_SHOWN)
+                .sorted()
+                .flatMap(index -> candidates(columns.names(), ColumnLabels.all(columns.header()), index).stream())
+                .toList();
+    }
+
+    /** Returns the columns whose headings name an amount. */
+    private Stream<Integer> columnsWithAmountHeading() {
+        return Stream.concat(
+                Stream.of(chosen.index),
+                columns.unknown().stream().filter(index -> Field.AMOUNT.hasName(columns.name(index))));
+    }
+
+    /** Returns all columns that may be the amount, the likely ones first if there are too many. */
+    private List<Candidate> candidates() {
+        return candidates(Stream.of(
+                        columnsWithAmountHeading(),
+                        alternativeColumns().stream().map(column -> column.index),
+                        moneyColumns().stream()
+                                .filter(column -> headingMatches(MONEY, column))
+                                .map(column -> column.index),
+                        columns.unknown().stream().filter(columns::isPrice),
+                        moneyColumns().stream().map(column -> column.index))
+                .flatMap(indexes -> indexes));
+    }
+
+    /** Returns all candidate columns, plus the option of multiplying the chosen column by the quantity. */
+    List<Candidate> allCandidates() {
+        List<Candidate> all = new ArrayList<>(candidates());
+        all.addAll(
+                Math.min(1, all.size()),
+                unitPrices.candidates().stream()
+                        .filter(one -> !all.contains(one))
+                        .toList());
+        return all;
+    }
+
+    /**
+     * Returns whether it does not matter which of several amount headings is chosen, because gross and net amounts are
+     * equal or because no line would be imported anyway.
+     */
+    public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
+        List<Candidate> open = candidates(columnsWithAmountHeading());
+        boolean hasNet = open.stream()
+                .anyMatch(column ->
+                        GROSS_OR_NET.matcher(Headings.normalize(column.text())).find());
+        List<ImportQuestion.Choice> choices = preview.evaluate(open);
+        return choices.isEmpty() || (hasNet && choices.size() == open.size() && OptionPreview.haveSameResult(choices));
+    }
+
+    private List<ColumnSums> alternativeColumns() {
+        long discounts = moneyColumns().stream()
+                .filter(this::isDiscount)
+                .mapToLong(column -> column.absolute)
+                .sum();
+        return moneyColumns().stream()
+                .filter(column -> isAlternative(column, discounts))
+                .toList();
+    }
+
+    /** Returns a question about the amount column if the user has not chosen one and another column is plausible. */
+    Optional<ImportQuestion> findQuestion(OptionPreview preview) throws IOException {
+        boolean isNet =
+                columns.hasNetAmounts() && moneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
+        boolean isAmbiguous = !columns.isAnswered(Field.AMOUNT)
+                && (isNet || unitPrices.isDetected() || !alternativeColumns().isEmpty());
+        return isAmbiguous
+                ? Optional.of(buildQuestion(preview))
+                        .filter(question -> !question.choices().isEmpty())
+                : Optional.empty();
+    }
+
+    public ImportQuestion buildQuestion(OptionPreview preview) throws IOException {
+        List<Candidate> candidates = unitPrices.isDetected() ? allCandidates() : candidates();
+        return new ImportQuestion(
+                ImportQuestion.Kind.AMOUNT, columns.label(chosen.index), true, preview.evaluate(candidates));
+    }
+
+    /** Returns the monetary columns that the import does not use, each with its sum over the imported lines. */
+    public List<ImportQuestion.Choice> unusedColumns() {
+        List<ColumnSums> moneyColumns = moneyColumns();
+        return others.stream()
+                .filter(column -> moneyColumns.contains(column)
+                        || (column.lines > column.texts && headingMatches(Headings.OTHER_SUM, column)))
+                .filter(column -> column.lines != chosen.lines || column.larger + column.smaller > 0)
+                .sorted(Comparator.comparing(
+                        column -> !columns.name(column.index).contains("total")))
+                .map(column -> new ImportQuestion.Choice(
+                        columns.label(column.index), column.lines, Money.fromCents(column.signed), List.of()))
+                .toList();
+    }
+
+    /** Returns whether a column may be the real sale amount: the amount before fees, or the amount after discounts. */
+    private boolean isAlternative(ColumnSums column, long discounts) {
+        if (column.larger > column.smaller) {
+            boolean isBeforeDiscounts = discounts > 0 && column.absolute - discounts <= column.chosen;
+            return !isBeforeDiscounts && (headingMatches(MONEY, column) || column.slightlyLarger * 2 > column.larger);
+        }
+        boolean isAfterDiscounts = !isDiscount(column) && discounts > 0 && column.absolute + discounts == column.chosen;
+        return column.smaller > 0 && (isAfterDiscounts || headingMatches(FINAL, column));
+    }
+}

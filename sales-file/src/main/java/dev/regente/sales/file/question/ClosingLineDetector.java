@@ -1,0 +1,180 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.parse.ValueAnswers;
+import dev.regente.sales.file.parse.ValueCategory;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.TextNormalizer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as a till's end-of-day
+ * report. A single amount may equal the total by chance. A line is therefore suspected only if its text also mentions a
+ * closing, or if lines with its text hold the total on most days.
+ */
+final class ClosingLineDetector {
+    private static final int MAX_OPEN_DAYS = 100;
+    private static final int MAX_LABELS = 200;
+
+    /** A text in a column, which may identify the closing lines. */
+    private record Label(int column, String text) {}
+
+    /** Statistics of the lines that have one label. */
+    private static final class LabelStats {
+        private int count;
+        private long cents;
+        /** The number of lines whose amount equals the sum of the preceding sales. */
+        private int runningSums;
+        /**
+         * The number of lines whose amount equals the sum of the other sales of their day, on days with at least two
+         * other sales.
+         */
+        private int daySums;
+    }
+
+    /** Running totals, in cents, for one store, till and day. */
+    private static final class DayTotals {
+        private AmbiguityDetector.Entry first;
+        private AmbiguityDetector.Entry last;
+        private int lines;
+        private long sum;
+        private long sales;
+        private long salesOfShift;
+    }
+
+    private final Columns columns;
+    private final ValueAnswers meanings;
+    private final List<Integer> textColumns;
+    private final Cache<Boolean> closingWords = new Cache<>(ValueCategory::mentionsClosing);
+    private final Map<String, DayTotals> openDays = new LinkedHashMap<>();
+    private final Map<Label, LabelStats> labels = new LinkedHashMap<>();
+    private int daysWithSeveralSales;
+    private long allSales;
+
+    ClosingLineDetector(Columns columns, List<Integer> unknown, ValueAnswers meanings) {
+        this.columns = columns;
+        this.meanings = meanings;
+        textColumns = Stream.concat(
+                        Stream.of(Field.PRODUCT, Field.KIND, Field.NOTE, Field.CUSTOMER, Field.PAYMENT)
+                                .flatMap(field -> columns.indexes(field).stream()),
+                        unknown.stream())
+                .toList();
+    }
+
+    /** Adds a line that is imported as a sale. */
+    void add(AmbiguityDetector.Entry entry) {
+        DayTotals day = openDays.computeIfAbsent(entry.place(), any -> new DayTotals());
+        long cents = entry.counted();
+        boolean isSum = cents == day.salesOfShift || cents == day.sales || cents == allSales;
+        boolean isClosing = false;
+        for (int column : textColumns) {
+            String text = TextNormalizer.truncate(Columns.cell(entry.cells(), column));
+            boolean hasClosingWord = TextNormalizer.beginsWithLetter(text) && closingWords.apply(text);
+            Label label = new Label(column, text);
+            LabelStats lines = hasClosingWord ? statsFor(label) : labels.get(label);
+            if (lines != null) {
+                lines.count++;
+                lines.cents += cents;
+                lines.runningSums += hasClosingWord && isSum ? 1 : 0;
+            }
+            isClosing |= hasClosingWord && isSum;
+        }
+        day.first = day.first == null ? entry : day.first;
+        day.last = entry;
+        day.lines++;
+        day.sum += cents;
+        day.sales += isClosing ? 0 : cents;
+        day.salesOfShift = isClosing ? 0 : day.salesOfShift + cents;
+        allSales += isClosing ? 0 : cents;
+        if (openDays.size() > MAX_OPEN_DAYS) {
+            finishDay(openDays.remove(openDays.keySet().iterator().next()));
+        }
+    }
+
+    /** Returns the statistics for a label; null if the label is new and {@link #MAX_LABELS} has been reached. */
+    private LabelStats statsFor(Label label) {
+        return labels.size() < MAX_LABELS ? labels.computeIfAbsent(label, any -> new LabelStats()) : labels.get(label);
+    }
+
+    /**
+     * Checks whether a finished day has a line with its total. That is the last line, or the first one if the file
+     * lists the newest sales first.
+     */
+    private void finishDay(DayTotals day) {
+        if (day.lines < 3) {
+            return;
+        }
+        daysWithSeveralSales++;
+        AmbiguityDetector.Entry total = day.last.counted() * 2 == day.sum ? day.last : day.first;
+        if (total.counted() * 2 != day.sum) {
+            return;
+        }
+        for (int column : textColumns) {
+            String text = TextNormalizer.truncate(Columns.cell(total.cells(), column));
+            LabelStats lines =
+                    text.isEmpty() || TextNormalizer.beginsWithLetter(text) ? statsFor(new Label(column, text)) : null;
+            if (lines != null) {
+                lines.daySums++;
+            }
+        }
+    }
+
+    private boolean isSuspect(Label label, LabelStats lines) {
+        boolean hasSums = closingWords.apply(label.text())
+                ? lines.runningSums + lines.daySums > 0
+                : lines.daySums > 1 && lines.daySums * 2 > daysWithSeveralSales;
+        return hasSums && meanings.meaning(label.column(), label.text()) == null;
+    }
+
+    /** Returns a question about the first column whose values distinguish closing lines from sales, if there is one. */
+    Optional<ImportQuestion> findQuestion(int sales, long cents, OptionPreview preview) throws IOException {
+        openDays.values().forEach(this::finishDay);
+        openDays.clear();
+        boolean isAnswered = labels.keySet().stream()
+                .anyMatch(label ->
+                        labels.get(label).daySums > 0 && meanings.meaning(label.column(), label.text()) != null);
+        for (int column : textColumns) {
+            String heading = columns.label(column);
+            List<ImportQuestion.Choice> choices = new ArrayList<>();
+            for (Map.Entry<Label, LabelStats> each : labels.entrySet()) {
+                Label label = each.getKey();
+                LabelStats lines = each.getValue();
+                if (label.column() != column || !isSuspect(label, lines)) {
+                    continue;
+                }
+                String value = Answers.displayText(label.text());
+                List<String> answers =
+                        List.of(Meaning.SALE.answer(heading, value), Meaning.SKIP.answer(heading, value));
+                if (closingWords.apply(label.text())) {
+                    choices.add(new ImportQuestion.Choice(value, lines.count, Money.fromCents(lines.cents), answers));
+                } else if (!isAnswered) {
+                    // The statistics miss earlier lines with this label, and ordinary sales may have it too. A preview
+                    // gives the exact numbers.
+                    for (ImportQuestion.Choice rest :
+                            preview.evaluate(List.of(new OptionPreview.Candidate(value, answers.get(1))))) {
+                        int count = sales - rest.lines();
+                        if (count < 2 * lines.daySums) {
+                            choices.add(new ImportQuestion.Choice(
+                                    value, count, Money.fromCents(cents).subtract(rest.sum()), answers));
+                        }
+                    }
+                }
+            }
+            if (!choices.isEmpty()) {
+                return Optional.of(new ImportQuestion(ImportQuestion.Kind.VALUES, heading, true, choices));
+            }
+        }
+        return Optional.empty();
+    }
+}

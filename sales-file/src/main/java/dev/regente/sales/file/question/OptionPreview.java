@@ -1,0 +1,158 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.model.BadLine;
+import dev.regente.sales.file.model.Catalog;
+import dev.regente.sales.file.model.ImportOptions;
+import dev.regente.sales.file.model.SaleRow;
+import dev.regente.sales.file.model.SaleVisitor;
+import dev.regente.sales.file.text.HashedTextList;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.ColumnLabels;
+import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.ImportQuestion.Choice;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.UnusableFile;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Previews the effect of an import option. It reads the file with a candidate answer, exactly as the import would, and
+ * reports the number and total of the resulting sales, so that the user can compare the choices.
+ */
+public record OptionPreview(FileContent content, ImportOptions options, Catalog catalog, Reader reader) {
+    /** Reads a file with the given options, without looking for questions or generating ids. */
+    public interface Reader {
+        /** Returns the visitor that received the sales. */
+        <V extends SaleVisitor<RuntimeException>> V read(
+                FileContent content, ImportOptions options, Catalog catalog, Supplier<V> visitors) throws IOException;
+    }
+
+    /** The maximum number of options to preview, because each preview reads the whole file. */
+    private static final int MAX_PREVIEWS = 12;
+
+    private static final Pattern RESULT_CHANGING_OPTION =
+            Pattern.compile("(sale|return|skip|once-per|store-name|column=(paid|voided|refunded|status|kind|side))=");
+
+    /** An answer to preview, and the label under which it is offered to the user. */
+    record Candidate(String text, String answer) {
+        Choice with(int lines, BigDecimal sum) {
+            return new Choice(text, lines, sum, List.of(answer));
+        }
+    }
+
+    private static final class Total implements SaleVisitor<RuntimeException> {
+        private int lines;
+        private BigDecimal sum = Money.fromCents(0);
+
+        @Override
+        public void sale(SaleRow row) {
+            lines++;
+            sum = sum.add(new BigDecimal(row.amount()));
+        }
+    }
+
+    /** Computes a hash over all sales and invalid lines, to compare the results of two readings. */
+    private static final class ResultHash implements SaleVisitor<RuntimeException> {
+        private long hash;
+
+        @Override
+        public void sale(SaleRow row) {
+            hash += HashedTextList.hash(row.withoutText().toString());
+        }
+
+        @Override
+        public void bad(BadLine line) {
+            hash += HashedTextList.hash(line.line() + " " + line.reason());
+        }
+    }
+
+    /**
+     * Returns the answers that make no difference to the imported sales. Kinds of answers that only confirm how the
+     * file is read anyway are not tested.
+     */
+    public List<String> findWithoutEffect(List<String> answers) throws IOException {
+        List<String> tried = answers.stream()
+                .filter(answer -> RESULT_CHANGING_OPTION.matcher(answer).lookingAt())
+                .limit(MAX_PREVIEWS)
+                .toList();
+        List<String> found = new ArrayList<>();
+        long withAll = tried.isEmpty() ? 0 : hashResult(options);
+        for (String answer : tried) {
+            try {
+                // "sale" and "return" may just confirm the default. To see whether any line has the value, test whether
+                // skipping it changes the result.
+                Answers other = answer.matches("(?s)(sale|return)=.*")
+                        ? options.answers().and(List.of("skip" + answer.substring(answer.indexOf('='))))
+                        : options.answers().without(answer);
+                if (hashResult(options.with(other)) == withAll) {
+                    found.add(answer);
+                }
+            } catch (UnusableFile e) {
+                content.limits().checkTime(); // unless time is up, the failure shows that the answer is needed
+            }
+        }
+        return found;
+    }
+
+    private long hashResult(ImportOptions given) throws IOException {
+        return reader.read(content, given, catalog, ResultHash::new).hash;
+    }
+
+    /** Returns the number and sum of the sales with each answer, except for answers that would record nothing. */
+    public List<Choice> evaluate(List<Candidate> candidates) throws IOException {
+        return evaluateAll(candidates).stream()
+                .filter(choice -> choice.lines() > 0)
+                .toList();
+    }
+
+    /** Returns the number and sum of the sales with each answer with which the file can be read. */
+    List<Choice> evaluateAll(List<Candidate> candidates) throws IOException {
+        List<Choice> choices = new ArrayList<>();
+        for (Candidate candidate :
+                candidates.stream().distinct().limit(MAX_PREVIEWS).toList()) {
+            try {
+                ImportOptions answered = options.with(options.answers().and(List.of(candidate.answer())));
+                Total total = reader.read(content, answered, catalog, Total::new);
+                choices.add(candidate.with(total.lines, total.sum));
+            } catch (UnusableFile | IllegalArgumentException e) {
+                content.limits().checkTime(); // unless time is up, the failure only rules out this answer
+            }
+        }
+        return choices;
+    }
+
+    /**
+     * Returns a question about the amount column, for a file in which no heading was recognized as the amount. The list
+     * is empty if no column would yield any sales.
+     */
+    public List<ImportQuestion> askForAmountColumn(List<String> headings) throws IOException {
+        List<String> labels = ColumnLabels.all(headings);
+        List<String> names = headings.stream().map(Headings::normalize).toList();
+        List<Candidate> candidates = new ArrayList<>();
+        for (int i = 0; i < names.size(); i++) {
+            if (AmountColumnDetector.isMoneyHeading(names.get(i))) {
+                candidates.addAll(AmountColumnDetector.candidates(names, labels, i));
+            }
+        }
+        List<Choice> choices = evaluate(candidates);
+        return choices.isEmpty()
+                ? List.of()
+                : List.of(new ImportQuestion(
+                        ImportQuestion.Kind.AMOUNT, choices.get(0).text(), true, choices));
+    }
+
+    /** Returns whether all choices give the same number of sales and the same total. */
+    static boolean haveSameResult(List<Choice> choices) {
+        return choices.stream()
+                        .map(choice -> List.of(choice.lines(), choice.sum()))
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+}

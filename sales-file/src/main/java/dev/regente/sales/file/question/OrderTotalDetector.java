@@ -1,0 +1,234 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.parse.ColumnFinder;
+import dev.regente.sales.file.parse.LateRefundMatcher;
+import dev.regente.sales.file.text.HashedTextMap;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.TextNormalizer;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * Detects amounts that repeat under one order number. Such an amount may be the total of the whole order, written on
+ * each item's line, and would then be counted several times.
+ */
+final class OrderTotalDetector {
+    /** The maximum number of order number columns to track in full, because each one needs a hash per order. */
+    private static final int MAX_NAMED_COLUMNS = 2;
+
+    /**
+     * Item amounts are sometimes equal by chance. Repeats count as evidence only if they outnumber the differing
+     * amounts by more than this factor.
+     */
+    private static final int REPEATS_PER_DIFFERENCE = 4;
+
+    private static final Pattern NOT_AN_ORDER_HEADING = Pattern.compile(
+            "\\b(sku|ean|gtin|ncm|cfop|produto|product|item|caixa|till|terminal|pdv|cliente"
+                    + "|customer|cpf|cnpj|cep|zip|telefone|phone|lote|batch|settlement|ano|year|quantidade|quantity|qty|qtde?)\\b");
+
+    private static final Pattern INSTALMENT = Pattern.compile("\\b(parcela|instal+ment)\\b");
+
+    private static final Pattern NUMBER = Pattern.compile("(?=.*\\d)[\\w#-]{3,40}");
+
+    /** A column that may have the numbers of orders. */
+    private static final class CandidateColumn {
+        private final int index;
+        /**
+         * The amount of each order. Null if the heading does not indicate order numbers; then only adjacent lines are
+         * compared.
+         */
+        private final HashedTextMap amounts;
+
+        /** Null unless the heading indicates order numbers. */
+        private final LateRefundMatcher refunds;
+
+        private boolean isRuledOut;
+        private int orders;
+        private int differences;
+        private int repeats;
+        private int refused;
+        private boolean hasEqualQuantities;
+
+        CandidateColumn(int index, LateRefundMatcher refunds) {
+            this.index = index;
+            this.refunds = refunds;
+            amounts = refunds != null ? new HashedTextMap() : null;
+        }
+    }
+
+    private final Columns columns;
+    private final Money.Decimals decimals;
+    private final List<CandidateColumn> candidates = new ArrayList<>();
+    private final List<Integer> unknown;
+    private final List<Integer> prices;
+    /**
+     * The columns that distinguish the instalments of a sale; empty if the amount column itself holds instalment
+     * amounts.
+     */
+    private final List<Integer> instalments;
+
+    private final int amountColumn;
+    private final int quantityColumn;
+    private AmbiguityDetector.Entry last;
+    private int entries;
+
+    OrderTotalDetector(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+        this.columns = columns;
+        this.unknown = unknown;
+        this.decimals = decimals;
+        amountColumn = columns.first(Field.AMOUNT);
+        quantityColumn =
+                unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
+        prices = unknown.stream().filter(columns::isPrice).toList();
+        instalments = isAboutInstalment(amountColumn)
+                ? List.of()
+                : unknown.stream().filter(this::isAboutInstalment).toList();
+        List<Integer> named = ColumnFinder.findOrderNumberColumns(columns);
+        named.stream()
+                .limit(MAX_NAMED_COLUMNS)
+                .forEach(index -> candidates.add(new CandidateColumn(index, new LateRefundMatcher(columns, decimals))));
+        unknown.stream()
+                .filter(index -> !named.contains(index)
+                        && !NOT_AN_ORDER_HEADING.matcher(columns.name(index)).find())
+                .forEach(index -> candidates.add(new CandidateColumn(index, null)));
+    }
+
+    private boolean isAboutInstalment(int index) {
+        return INSTALMENT.matcher(columns.name(index)).find();
+    }
+
+    /** Returns the answers that may change how repeated amounts count. */
+    List<OptionPreview.Candidate> answers() {
+        List<OptionPreview.Candidate> all = new ArrayList<>();
+        for (CandidateColumn column : candidates) {
+            String label = columns.label(column.index);
+            if (column.amounts != null || (column.repeats > 0 && !column.isRuledOut)) {
+                all.add(new OptionPreview.Candidate(label, "once-per=" + label));
+            }
+        }
+        all.stream()
+                .findFirst()
+                .ifPresent(first -> all.add(new OptionPreview.Candidate(first.text(), Answers.EACH_LINE)));
+        return all;
+    }
+
+    /**
+     * Adds a line. Returns are ignored.
+     *
+     * @param isImported false for a line that is refused because of its repeated amount
+     */
+    void add(AmbiguityDetector.Entry entry, boolean isImported) {
+        if (entry.counted() < 0 || entry.written() < 0) {
+            return;
+        }
+        entries++;
+        for (CandidateColumn column : candidates) {
+            String number = Columns.cell(entry.cells(), column.index);
+            if (column.isRuledOut || !TextNormalizer.hasDigit(number, '1')) {
+                continue;
+            }
+            if (column.refunds != null) {
+                column.refunds.add(number, entry.place(), entry.written(), entry.cells(), entries);
+            }
+            long earlier = column.amounts != null
+                    ? column.amounts.putIfAbsent(number + '\n' + entry.place(), entry.written())
+                    : previousItemAmount(column, number, entry);
+            if (earlier == 0) {
+                column.orders++;
+            } else if (earlier != entry.written() || isPriceTimesQuantity(entry)) {
+                column.differences++;
+                column.isRuledOut = column.amounts == null;
+            } else {
+                column.repeats++;
+                column.refused += isImported ? 0 : 1;
+                column.hasEqualQuantities |= quantity(entry).equals(quantity(last));
+            }
+        }
+        last = entry;
+    }
+
+    /** Returns the amount of the line above if that is another item or instalment under the same number, else zero. */
+    private long previousItemAmount(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
+        if (last == null
+                || !number.equals(Columns.cell(last.cells(), column.index))
+                || !last.place().equals(entry.place())) {
+            return 0;
+        }
+        column.isRuledOut = !NUMBER.matcher(number).matches() || !isOtherItem(entry);
+        return last.written();
+    }
+
+    private boolean isOtherItem(AmbiguityDetector.Entry entry) {
+        if (instalments.stream()
+                .anyMatch(index -> !Columns.cell(entry.cells(), index).equals(Columns.cell(last.cells(), index)))) {
+            return true;
+        }
+        if (columns.has(Field.PRODUCT)) {
+            return !columns.text(Field.PRODUCT, last.cells()).equals(columns.text(Field.PRODUCT, entry.cells()));
+        }
+        return unknown.stream().anyMatch(index -> {
+            String text = Columns.cell(entry.cells(), index);
+            return TextNormalizer.beginsWithLetter(text) && !text.equals(Columns.cell(last.cells(), index));
+        });
+    }
+
+    private String quantity(AmbiguityDetector.Entry entry) {
+        return quantityColumn < 0 ? "1" : Columns.cell(entry.cells(), quantityColumn);
+    }
+
+    private boolean isPriceTimesQuantity(AmbiguityDetector.Entry entry) {
+        BigDecimal quantity = Money.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
+        return prices.stream()
+                .flatMap(index -> Money.parse(Columns.cell(entry.cells(), index), decimals).stream())
+                .anyMatch(price -> Money.toCents(price.multiply(quantity)) == entry.written());
+    }
+
+    /**
+     * Returns a question if amounts repeat under one order number and counting them once would change the result.
+     *
+     * @param hasOtherMoney whether the table has columns of money besides the amount
+     */
+    Optional<ImportQuestion> findQuestion(boolean hasOtherMoney, OptionPreview preview) throws IOException {
+        if (columns.isPrice(amountColumn) && !columns.name(amountColumn).contains("total")) {
+            return Optional.empty();
+        }
+        for (CandidateColumn column : candidates) {
+            boolean isDetected = column.repeats > REPEATS_PER_DIFFERENCE * column.differences
+                    && !column.isRuledOut
+                    && (column.amounts != null || column.orders > 1)
+                    && (hasOtherMoney || !isCoincidence(column));
+            boolean hasLaterRefunds = column.refunds != null && column.refunds.isDetected();
+            if (isDetected || hasLaterRefunds || column.refused > 0) {
+                String label = columns.label(column.index);
+                List<ImportQuestion.Choice> choices = preview.evaluateAll(List.of(
+                        new OptionPreview.Candidate("once", "once-per=" + label),
+                        new OptionPreview.Candidate("each", Answers.EACH_LINE)));
+                boolean stops = hasLaterRefunds || (isDetected && column.repeats > column.refused);
+                boolean isOpen = !OptionPreview.haveSameResult(choices);
+                return isOpen
+                        ? Optional.of(new ImportQuestion(ImportQuestion.Kind.ORDER, label, stops, choices))
+                        : Optional.empty();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns whether a single repeated amount is probably a coincidence. A "Total" column directly after "Quantity"
+     * usually holds item totals, and one pair of equal amounts with different quantities is too little to doubt that.
+     */
+    private boolean isCoincidence(CandidateColumn column) {
+        return column.repeats == 1
+                && !column.hasEqualQuantities
+                && quantityColumn == amountColumn - 1
+                && columns.name(amountColumn).equals("total");
+    }
+}

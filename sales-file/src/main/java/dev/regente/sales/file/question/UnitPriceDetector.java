@@ -1,0 +1,82 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.Money;
+import java.math.BigDecimal;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Detects an amount column that really holds unit prices, whatever its heading says. The sign is that a product's
+ * amount stays the same when its quantity changes.
+ */
+final class UnitPriceDetector {
+    private static final int MAX_PRODUCTS = 2_000;
+
+    private static final Pattern PRODUCT = Pattern.compile(
+            "\\b(sku|ean|gtin|produto|producto|product|item|artigo|servico)\\b|^(cod|codigo|ref|referencia)$");
+
+    private record Sale(BigDecimal quantity, long cents) {}
+
+    private final Columns columns;
+    private final Money.Decimals decimals;
+    private final int quantityColumn;
+    private final int productColumn;
+    private final Map<String, Sale> lastSales = new HashMap<>();
+
+    /** The number of times that a product's quantity changed while its amount stayed the same. */
+    private int sameAmounts;
+
+    /** The number of times that a product's quantity and amount both changed. */
+    private int otherAmounts;
+
+    UnitPriceDetector(Columns columns, Money.Decimals decimals) {
+        this.columns = columns;
+        this.decimals = decimals;
+        quantityColumn = columns.hasUnitPrices() ? -1 : Headings.findQuantityColumn(columns.names());
+        productColumn = columns.has(Field.PRODUCT)
+                ? columns.first(Field.PRODUCT)
+                : columns.unknown().stream()
+                        .filter(index -> index != quantityColumn
+                                && PRODUCT.matcher(columns.name(index)).find())
+                        .findFirst()
+                        .orElse(-1);
+    }
+
+    /** Adds a line that is imported as a sale. */
+    void add(AmbiguityDetector.Entry entry) {
+        if (quantityColumn < 0 || productColumn < 0 || entry.counted() < 0) {
+            return;
+        }
+        String product = Answers.displayText(Columns.cell(entry.cells(), productColumn));
+        BigDecimal quantity = Money.quantity(Columns.cell(entry.cells(), quantityColumn), decimals)
+                .orElse(BigDecimal.ZERO);
+        boolean hasRoom = lastSales.size() < MAX_PRODUCTS || lastSales.containsKey(product);
+        if (product.isEmpty() || quantity.signum() <= 0 || !hasRoom) {
+            return;
+        }
+        Sale last = lastSales.put(product, new Sale(quantity, entry.written()));
+        if (last != null && last.quantity().compareTo(quantity) != 0) {
+            sameAmounts += last.cents() == entry.written() ? 1 : 0;
+            otherAmounts += last.cents() == entry.written() ? 0 : 1;
+        }
+    }
+
+    boolean isDetected() {
+        return sameAmounts > otherAmounts;
+    }
+
+    /** Returns the answer that multiplies the amounts by the quantities; none if the table has no quantities. */
+    List<OptionPreview.Candidate> candidates() {
+        String label = columns.label(columns.first(Field.AMOUNT));
+        return quantityColumn < 0
+                ? List.of()
+                : List.of(new OptionPreview.Candidate(
+                        label + " × " + columns.label(quantityColumn), Answers.unitPrice(label)));
+    }
+}

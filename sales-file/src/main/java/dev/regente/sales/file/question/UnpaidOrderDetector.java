@@ -1,0 +1,79 @@
+package dev.regente.sales.file.question;
+
+import dev.regente.sales.file.parse.ColumnFinder;
+import dev.regente.sales.file.parse.ValueAnswers;
+import dev.regente.sales.file.parse.ValueCategory;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.ImportQuestion;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.TextNormalizer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds orders that may be unpaid, because they have no date of payment while others have one. */
+final class UnpaidOrderDetector {
+    private static final int MAX_VALUES = 10;
+
+    /** Statuses that do not say whether an order is paid. */
+    private static final Pattern OPEN = Pattern.compile("|(em )?abert[oa]|open|nov[oa]|new");
+
+    private final Columns columns;
+    private final ValueAnswers meanings;
+    private final int column;
+    /** The lines without a payment date, grouped by the cell's content, such as an empty text or a dash. */
+    private final Map<String, ImportQuestion.Choice> undated = new LinkedHashMap<>();
+
+    private boolean hasDates;
+    private boolean hasUnexplained;
+
+    UnpaidOrderDetector(Columns columns, ValueAnswers meanings) {
+        this.columns = columns;
+        this.meanings = meanings;
+        column = ColumnFinder.findPaymentDateColumn(columns);
+    }
+
+    /** Adds a line that is imported as a sale. */
+    void add(AmbiguityDetector.Entry entry) {
+        if (column < 0) {
+            return;
+        }
+        String text = Columns.cell(entry.cells(), column);
+        if (TextNormalizer.hasDigit(text, '1')) {
+            hasDates |= text.length() > 1;
+        } else if (meanings.category(text) == ValueCategory.NOTHING && undated.size() < MAX_VALUES) {
+            String value = Answers.displayText(text);
+            List<String> answers = List.of(
+                    Meaning.SALE.answer(columns.label(column), value),
+                    Meaning.SKIP.answer(columns.label(column), value));
+            undated.merge(
+                    value,
+                    new ImportQuestion.Choice(value, 1, Money.fromCents(entry.counted()), answers),
+                    (old, one) -> new ImportQuestion.Choice(
+                            value, old.lines() + 1, old.sum().add(one.sum()), answers));
+            hasUnexplained = hasUnexplained || (entry.counted() > 0 && !isExplained(entry.cells()));
+        }
+    }
+
+    /** Returns whether another column, or an answer of the user, tells if this order was paid. */
+    private boolean isExplained(List<String> cells) {
+        boolean saysPaid = !columns.indexes(Field.PAID).contains(column)
+                && !columns.text(Field.PAID, cells).isEmpty();
+        return saysPaid
+                || meanings.meaning(cells) != null
+                || !OPEN.matcher(TextNormalizer.normalize(columns.text(Field.STATUS, cells)))
+                        .matches();
+    }
+
+    Optional<ImportQuestion> findQuestion() {
+        return hasDates && hasUnexplained
+                ? Optional.of(new ImportQuestion(
+                        ImportQuestion.Kind.VALUES, columns.label(column), true, List.copyOf(undated.values())))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,49 @@
+package dev.regente.sales.table;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** The names by which {@link Answers} refer to columns: their headings, or {@code #3} for the third column. */
+public final class ColumnLabels {
+    private ColumnLabels() {}
+
+    /**
+     * Returns the label of each column: its heading if that is unique and usable in an option, otherwise its number.
+     */
+    public static List<String> all(List<String> header) {
+        Map<String, Integer> counts = new HashMap<>();
+        header.forEach(heading -> counts.merge(Answers.key(heading), 1, Integer::sum));
+        List<String> labels = new ArrayList<>();
+        for (String written : header) {
+            String heading = Answers.displayText(written);
+            boolean isUsable = !heading.isEmpty()
+                    && Character.isLetterOrDigit(heading.charAt(0))
+                    && heading.indexOf('=') < 0
+                    && counts.get(Answers.key(written)) == 1;
+            labels.add(isUsable ? heading : "#" + (labels.size() + 1));
+        }
+        return labels;
+    }
+
+    /** Returns the index of the column with this label; -1 if there is none, or more than one. */
+    public static int find(List<String> header, String label) {
+        if (label.matches("#[1-9]\\d{0,3}")) {
+            int number = Integer.parseInt(label.substring(1));
+            return number <= header.size() ? number - 1 : -1;
+        }
+        List<Integer> found = matching(header, label);
+        return found.size() == 1 ? found.get(0) : -1;
+    }
+
+    private static List<Integer> matching(List<String> header, String heading) {
+        String key = Answers.key(heading);
+        return IntStream.range(0, header.size())
+                .filter(i ->
+                        !header.get(i).isEmpty() && Answers.key(header.get(i)).equals(key))
+                .boxed()
+                .toList();
+    }
+}

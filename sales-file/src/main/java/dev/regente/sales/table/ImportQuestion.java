@@ -1,0 +1,46 @@
+package dev.regente.sales.table;
+
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * A question that the user must answer because the total of a file could otherwise be wrong. Each choice lists the
+ * {@link Answers} that select it.
+ *
+ * @param column the heading of the column in question; empty if there is none
+ * @param stops whether the question blocks the import; false if the affected lines are already invalid and would not be
+ *     recorded
+ */
+public record ImportQuestion(Kind kind, String column, boolean stops, List<Choice> choices) {
+    /** The subject of a question. */
+    public enum Kind {
+        /** Which column has the amounts; each choice is a column. */
+        AMOUNT,
+        /** What the values of a column mean; each choice is a value. */
+        VALUES,
+        /** Whether an amount that repeats under one order number counts once; the choices are "once" and "each". */
+        ORDER,
+        /** Whether amounts are in another currency; each choice is a currency. */
+        CURRENCY,
+        /** Which stores are meant by names that the servers do not know; each choice is a name. */
+        STORE,
+        /**
+         * Why the total differs from the expected one. A choice with an answer would give the expected total; a choice
+         * without one is an unused column whose sum equals the difference.
+         */
+        TOTAL;
+
+        /** Returns the name for programs and for the keys of messages. */
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /**
+     * A column or value, with the number and the sum of its lines.
+     *
+     * @param answers the possible answers; empty for a value that is known, and only shown for comparison
+     */
+    public record Choice(String text, int lines, BigDecimal sum, List<String> answers) {}
+}

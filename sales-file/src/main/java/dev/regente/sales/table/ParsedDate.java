@@ -1,0 +1,250 @@
+package dev.regente.sales.table;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A date parsed from any of the formats that people, spreadsheets and web shops use. A text such as 02/11/2026 is
+ * ambiguous, so both interpretations are kept until the rest of the file or the user determines the order.
+ *
+ * @param dayFirst the date if the day comes before the month; null if there is no such date
+ * @param monthFirst the date if the month comes first; null if there is no such date
+ */
+public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
+    /** The order of day and month if both are numbers. */
+    public enum Order {
+        DAY_FIRST,
+        MONTH_FIRST
+    }
+
+    /** The maximum length of a date, including weekday, time and time zone. */
+    public static final int MAX_LENGTH = 80;
+
+    private static final LocalDate EPOCH = LocalDate.of(1899, 12, 30);
+    private static final LocalDate EPOCH_1904 = LocalDate.of(1904, 1, 1);
+    private static final int MIN_SERIAL = 20_000;
+    private static final int MAX_SERIAL = 73_050;
+    private static final int MIN_YEAR = 1900;
+    private static final int MAX_YEAR = 2199;
+
+    /** The first letters of the months in English, Portuguese, Spanish and German. */
+    private static final List<String> MONTHS = List.of(
+            "jan ene",
+            "feb fev",
+            "mar mrz",
+            "apr abr",
+            "may mai",
+            "jun",
+            "jul",
+            "aug ago",
+            "sep set",
+            "oct okt out",
+            "nov",
+            "dec dez dic");
+
+    private static final String WEEKDAY =
+            "(?:(?:dom|seg|ter|qua|qui|sex|sab|lun|martes|mie|jue|vie|sun|mon|tue|wed|thu|fri|sat)[a-z]*(?:-feira)?"
+                    + "|(?:mo|di|mi|do|fr|sa|so)(?![a-z])|(?:diens|donners|frei|sams|sonn)tag|mittwoch)";
+    private static final Pattern WEEKDAY_AROUND =
+            Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
+
+    /** The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays as written. */
+    private static final Pattern TIME = Pattern.compile(
+            "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
+                    + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
+                    + "\\s*+(?:(z|utc|gmt|[+-]00:?00)|[a-z]{2,3}t)?([+-]\\d{2}(?::?\\d{2})?)?(?:\\s*[(\\[].*)?$");
+
+    private static final Pattern UNZONED =
+            Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?");
+
+    private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
+    private static final Pattern YEAR_LAST =
+            Pattern.compile("(\\d{1,2})\\s?([-/. ])\\s?(\\d{1,2})\\s?\\2\\s?(\\d{4}|\\d{2})");
+    private static final Pattern DIGITS = Pattern.compile("(\\d{2})(\\d{2})(\\d{4})");
+    private static final Pattern DIGITS_YEAR_FIRST = Pattern.compile("((?:19|20)\\d{2})(\\d{2})(\\d{2})");
+    private static final String SEPARATOR = "(?:del?(?![a-z])|of|[-/.,\\s])+";
+    private static final Pattern NAMED = Pattern.compile(
+            "(\\d{1,2})(?:o|a|st|nd|rd|th)?(?:" + SEPARATOR + ")?([a-z]{3,10})(?:" + SEPARATOR + ")?(\\d{4}|\\d{2})");
+    private static final Pattern NAMED_FIRST =
+            Pattern.compile("([a-z]{3,10})[\\s./-]+(\\d{1,2})(?:st|nd|rd|th)?" + SEPARATOR + "(\\d{4}|\\d{2})");
+    private static final Pattern NAMED_LAST = Pattern.compile("(\\d{4})[-/ ]([a-z]{3,10})[-/ ](\\d{1,2})");
+
+    /** Parses a date. Returns empty for any other text, for dates that do not exist, and for a date without its year. */
+    public static Optional<ParsedDate> parse(String written) {
+        return parse(written, ZoneId.systemDefault());
+    }
+
+    /** @param zone the time zone of the shop, to which a time in UTC is converted */
+    private static Optional<ParsedDate> parse(String written, ZoneId zone) {
+        String text = TextNormalizer.normalize(written).strip();
+        if (text.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        text = WEEKDAY_AROUND.matcher(text).replaceAll("");
+        Matcher time = TIME.matcher(text);
+        if (!time.find()) {
+            return parseDate(text);
+        }
+        Optional<ParsedDate> day = parseDate(text.substring(0, time.start()));
+        return time.group(5) == null ? day : day.map(days -> days.fromUtc(time, zone));
+    }
+
+    private static Optional<ParsedDate> parseDate(String text) {
+        Matcher match = YEAR_FIRST.matcher(text);
+        if (match.matches()) {
+            return unambiguous(match.group(1), match.group(3), match.group(4));
+        }
+        match = YEAR_LAST.matcher(text);
+        if (match.matches()) {
+            String first = match.group(1);
+            String second = match.group(3);
+            String third = match.group(4);
+            boolean yearMayBeFirst =
+                    match.group(2).equals("-") && match.group(4).length() == 2;
+            return inBothOrders(first, second, third)
+                    // rejects 26-11-02 and 26/11/02, which most likely begin with the year 2026
+                    .filter(days -> days.isRecent() || !(yearMayBeFirst || isRecent(date(first, second, third))));
+        }
+        match = DIGITS.matcher(text);
+        if (match.matches()) {
+            Optional<ParsedDate> days = inBothOrders(match.group(1), match.group(2), match.group(3));
+            Matcher yearFirst = DIGITS_YEAR_FIRST.matcher(text);
+            return days.isEmpty() && yearFirst.matches()
+                    ? unambiguous(yearFirst.group(1), yearFirst.group(2), yearFirst.group(3))
+                    : days;
+        }
+        match = NAMED.matcher(text);
+        if (match.matches()) {
+            return withMonthName(match.group(3), match.group(2), match.group(1));
+        }
+        match = NAMED_FIRST.matcher(text);
+        if (match.matches()) {
+            return withMonthName(match.group(3), match.group(1), match.group(2));
+        }
+        match = NAMED_LAST.matcher(text);
+        return match.matches() ? withMonthName(match.group(1), match.group(2), match.group(3)) : Optional.empty();
+    }
+
+    private static Optional<ParsedDate> withMonthName(String year, String month, String day) {
+        String prefix = month.substring(0, 3);
+        for (int i = 0; i < MONTHS.size(); i++) {
+            if (MONTHS.get(i).contains(prefix)) {
+                return unambiguous(year, Integer.toString(i + 1), day);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static Optional<ParsedDate> unambiguous(String year, String month, String day) {
+        LocalDate only = date(year, month, day);
+        return only == null ? Optional.empty() : Optional.of(new ParsedDate(only, only));
+    }
+
+    private static Optional<ParsedDate> inBothOrders(String first, String second, String year) {
+        ParsedDate days = new ParsedDate(date(year, second, first), date(year, first, second));
+        return days.dayFirst == null && days.monthFirst == null ? Optional.empty() : Optional.of(days);
+    }
+
+    private static LocalDate date(String year, String month, String day) {
+        int full = Integer.parseInt(year) + (year.length() == 2 ? 2000 : 0);
+        try {
+            return full < MIN_YEAR || full > MAX_YEAR
+                    ? null
+                    : LocalDate.of(full, Integer.parseInt(month), Integer.parseInt(day));
+        } catch (DateTimeException e) {
+            return null;
+        }
+    }
+
+    private boolean isRecent() {
+        return isRecent(dayFirst != null ? dayFirst : monthFirst);
+    }
+
+    private static boolean isRecent(LocalDate day) {
+        return day != null
+                && Math.abs(day.getYear()
+                                - LocalDate.now(ZoneId.systemDefault()).getYear())
+                        < 10;
+    }
+
+    /** Converts a time in UTC to the local date. Midnight is not converted, because it stands for a date without a time. */
+    private ParsedDate fromUtc(Matcher time, ZoneId zone) {
+        LocalTime hour;
+        try {
+            int written = Integer.parseInt(time.group(1));
+            int shown = time.group(4) == null
+                    ? written
+                    : written % 12 + (time.group(4).equals("p") ? 12 : 0);
+            hour = LocalTime.of(shown, time.group(2) == null ? 0 : Integer.parseInt(time.group(2)));
+        } catch (DateTimeException e) {
+            return this;
+        }
+        return hour.equals(LocalTime.MIDNIGHT)
+                ? this
+                : new ParsedDate(local(dayFirst, hour, zone), local(monthFirst, hour, zone));
+    }
+
+    private static LocalDate local(LocalDate day, LocalTime hour, ZoneId zone) {
+        return day == null
+                ? null
+                : day.atTime(hour)
+                        .atOffset(ZoneOffset.UTC)
+                        .atZoneSameInstant(zone)
+                        .toLocalDate();
+    }
+
+    /** Returns the date in one of the two orders. */
+    public Optional<LocalDate> in(Order order) {
+        return Optional.ofNullable(order == Order.DAY_FIRST ? dayFirst : monthFirst);
+    }
+
+    /** Returns whether both orders give a date, and not the same one. */
+    public boolean isAmbiguous() {
+        return dayFirst != null && monthFirst != null && !dayFirst.equals(monthFirst);
+    }
+
+    /** Returns whether a number is a spreadsheet's serial number of a date in a plausible range. */
+    static boolean isSerial(BigDecimal number) {
+        return number.compareTo(BigDecimal.valueOf(MIN_SERIAL)) >= 0
+                && number.compareTo(BigDecimal.valueOf(MAX_SERIAL)) <= 0;
+    }
+
+    /** Returns the date of a spreadsheet's serial number, without the time in its fraction. */
+    static LocalDate ofSerial(BigDecimal number, boolean since1904) {
+        return (since1904 ? EPOCH_1904 : EPOCH)
+                .plusDays(number.setScale(0, RoundingMode.FLOOR).longValueExact());
+    }
+
+    /** Returns a time without a zone as a time in UTC; any other text is returned unchanged. */
+    public static String inUtc(String written) {
+        return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
+    }
+
+    /**
+     * Parses a cell of a date column, which may also hold a serial number, or eight digits without their leading zero.
+     *
+     * @param zone the time zone of the shop, to which a time in UTC is converted
+     */
+    public static Optional<ParsedDate> parseCell(String written, boolean since1904, ZoneId zone) {
+        if (written.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        if (written.matches("\\d{5}([.,]\\d+)?")) {
+            BigDecimal number = new BigDecimal(written.replace(',', '.'));
+            return Optional.of(number)
+                    .filter(ParsedDate::isSerial)
+                    .map(serial -> ofSerial(serial, since1904))
+                    .map(day -> new ParsedDate(day, day));
+        }
+        return parse(written.matches("\\d{7}") ? "0" + written : written, zone);
+    }
+}
