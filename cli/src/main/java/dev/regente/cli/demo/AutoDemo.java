@@ -49,7 +49,7 @@ final class AutoDemo {
                     nodes.areAllRunning()
                             ? "the cluster did not agree on node " + principal + " within " + TIMEOUT.toSeconds()
                                     + " s: " + watch.views()
-                            : "a node ended while the cluster started");
+                            : "a node exited while the cluster was starting");
         }
         progress.accept(
                 "all " + nodes.ids().size() + " nodes are up; node " + principal + ", the principal, coordinates");
@@ -77,7 +77,7 @@ final class AutoDemo {
             }
         }
         if (!watch.await(seen -> seen.isInSyncWith(principal), TIMEOUT)) {
-            problems.add("at the end the nodes did not come to rest under the principal: " + watch.views());
+            problems.add("at the end, the nodes did not all catch up with the principal: " + watch.views());
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
         // Wait for the next heartbeat, which tells the followers that the last entries are committed.
@@ -100,7 +100,7 @@ final class AutoDemo {
             List<String> ids = stores.stream().map(Place::id).toList();
             threads.add(Waits.daemon("seller-" + (i + 1), new Seller(client, cpf, ids, schedule, ledger, stop)));
         }
-        progress.accept(settings.clients() + " clients are logged in, once each, and sell");
+        progress.accept(settings.clients() + " clients have logged in and are recording sales");
         threads.forEach(Thread::start);
         try {
             script.run(Duration.ofSeconds(settings.seconds()));

@@ -106,7 +106,7 @@ public final class Demo {
             nodes.ids().stream()
                     .filter(id -> !nodes.isRunning(id))
                     .forEach(id -> print(
-                            "node " + id + " has ended: " + nodes.processes().lastLines(id)));
+                            "node " + id + " has exited: " + nodes.processes().lastLines(id)));
         } catch (SalesException e) {
             print("failed: " + new Texts(language).reason(e));
         } finally {

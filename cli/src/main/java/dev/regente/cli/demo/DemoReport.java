@@ -103,7 +103,8 @@ record DemoReport(
                         .toList(),
                 quantile(calm, 0.5),
                 leads.stream()
-                        .map(lead -> new Lead(roundedMillis(lead.atNanos() - startNanos), lead.node(), lead.term()))
+                        .map(lead -> new Lead(
+                                roundedMillis(Math.max(0, lead.atNanos() - startNanos)), lead.node(), lead.term()))
                         .toList(),
                 new Sales(
                         sold.size()
@@ -135,7 +136,8 @@ record DemoReport(
         List<String> failures = new ArrayList<>(problems);
         failures.addAll(verdict.faults());
         if (kills.size() < MIN_KILLS) {
-            failures.add("only " + kills.size() + " kills, not " + MIN_KILLS);
+            failures.add(
+                    "only " + kills.size() + " kills were carried out, but at least " + MIN_KILLS + " are required");
         }
         if (kills.stream().noneMatch(KillScript.Kill::principal)) {
             failures.add("the principal was never killed");
@@ -179,21 +181,21 @@ record DemoReport(
         lines.add("Returns of the principal:");
         returns.forEach(back ->
                 lines.add(format("  %6.1f s  term %d  %s", back.atMillis / 1000, back.term, gap(back.gapMillis))));
-        lines.add("Median without an acknowledgement: " + median(kills, Kill::gapMillis) + " at a kill, "
-                + median(returns, Return::gapMillis) + " at a return; in two calm seconds "
+        lines.add("Median time without an acknowledgement: " + median(kills, Kill::gapMillis) + " at a kill, "
+                + median(returns, Return::gapMillis) + " at a return; in normal operation "
                 + median(List.of(this), DemoReport::calmGapMillis));
-        lines.add("From one coordinator's last sale to the next one's first, median: "
+        lines.add("Median time from the old coordinator's last sale to the new one's first: "
                 + median(kills, Kill::changeMillis) + " at a kill, " + median(returns, Return::changeMillis)
                 + " at a return");
         lines.add("Coordinators seen, by term:");
         coordinators.forEach(
                 lead -> lines.add(format("  %6.1f s  node %d, term %d", lead.atMillis / 1000, lead.node, lead.term)));
         lines.add(format(
-                "Sales: %d acknowledged of %d, %d of them only when repeated",
+                "Sales: %d acknowledged of %d, %d needed a retry",
                 sales.acknowledged, sales.attempted, sales.repeated));
         lines.add("  lost     " + sales.lost);
         lines.add("  doubled  " + sales.doubled);
-        lines.add("  logins   " + logins + ", none after a fail-over");
+        lines.add("  logins   " + logins + ", none after a failover");
         lines.add(format(
                 "Latency: median %.1f ms, 90%% %.1f ms, 99%% %.1f ms, longest %.1f ms",
                 latencyMillis.p50, latencyMillis.p90, latencyMillis.p99, latencyMillis.max));
@@ -209,7 +211,7 @@ record DemoReport(
     }
 
     private static String gap(Double millis) {
-        return millis == null ? "no service after it" : format("%.0f ms", millis);
+        return millis == null ? "service did not resume" : format("%.0f ms", millis);
     }
 
     private static String format(String format, Object... values) {

@@ -75,7 +75,7 @@ final class DemoServer implements AutoCloseable {
         try (exchange) {
             String origin = exchange.getRequestHeaders().getFirst("Origin");
             if (origin != null && !pages.contains(origin.replace("//localhost:", "//127.0.0.1:"))) {
-                sendText(exchange, 403, "only the pages of this demonstration may ask");
+                sendText(exchange, 403, "requests are accepted only from the pages of this demo");
                 return;
             }
             if (origin != null) {
@@ -85,7 +85,7 @@ final class DemoServer implements AutoCloseable {
                 route(exchange);
             } catch (RuntimeException e) {
                 LOG.warn("the demonstration cannot answer {}: {}", exchange.getRequestURI(), e.toString());
-                sendText(exchange, 500, "this failed: " + e.getMessage());
+                sendText(exchange, 500, "the request failed: " + e.getMessage());
             }
         }
     }
@@ -102,7 +102,7 @@ final class DemoServer implements AutoCloseable {
             case "POST kill", "POST start" -> killOrStart(exchange, path, query);
             case "GET election" -> sendElection(exchange, query, true);
             case "GET messages" -> sendElection(exchange, query, false);
-            default -> sendText(exchange, 404, "there is nothing here");
+            default -> sendText(exchange, 404, "not found");
         }
     }
 
@@ -114,7 +114,7 @@ final class DemoServer implements AutoCloseable {
         Optional<Integer> asked =
                 nodes.ids().stream().filter(id -> query.equals("node=" + id)).findFirst();
         if (asked.isEmpty()) {
-            sendText(exchange, 400, "say which node: node=3");
+            sendText(exchange, 400, "expected the id of a node, as in node=3");
             return;
         }
         boolean isRunning = nodes.isRunning(asked.get());
@@ -129,7 +129,7 @@ final class DemoServer implements AutoCloseable {
     /** Sends the election with the token in the query, as a page or as messages. */
     private void sendElection(HttpExchange exchange, String query, boolean asPage) throws IOException {
         if (!query.matches("token=[0-9]{1,18}")) {
-            sendText(exchange, 400, "say which election: token=7");
+            sendText(exchange, 400, "expected the token of an election, as in token=7");
             return;
         }
         long token = Long.parseLong(query.substring("token=".length()));
@@ -138,7 +138,7 @@ final class DemoServer implements AutoCloseable {
             if (page.isPresent()) {
                 LiveServer.answer(exchange, 200, "text/html", page.get());
             } else if (asPage) {
-                sendText(exchange, 404, "the traces of the nodes do not tell of this election, or no more");
+                sendText(exchange, 404, "this election is not in the traces of the nodes; they may have been rotated");
             } else {
                 LiveServer.answer(exchange, 200, "application/json", JSON.writeValueAsString(replay.messages(token)));
             }

@@ -36,7 +36,7 @@ class NodeCopies {
 
     Totals totals(int node, String cpf) throws IOException, InterruptedException {
         JsonNode report = read(node, "/api/reports/seller?stale=true&cpf=" + cpf)
-                .orElseThrow(() -> new IOException("it knows no seller " + cpf));
+                .orElseThrow(() -> new IOException("the node does not know the seller " + cpf));
         return new Totals(report.path("count").asLong(-1), cents(report.path("total")));
     }
 
@@ -52,7 +52,7 @@ class NodeCopies {
         try {
             return new BigDecimal(amount.asText()).movePointRight(2).longValueExact();
         } catch (ArithmeticException | NumberFormatException e) {
-            throw new IOException("'" + amount + "' is no amount", e);
+            throw new IOException("'" + amount + "' is not a valid amount", e);
         }
     }
 }

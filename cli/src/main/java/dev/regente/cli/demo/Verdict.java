@@ -30,7 +30,7 @@ record Verdict(int lost, long doubled, List<String> faults) {
     static Verdict of(SaleLedger ledger, Map<String, NodeCopies.Totals> before, List<Integer> nodes, NodeCopies copies)
             throws InterruptedException {
         List<String> faults = new ArrayList<>();
-        ledger.unresolved().forEach(id -> faults.add("sale " + id + ": nobody could say whether it was recorded"));
+        ledger.unresolved().forEach(id -> faults.add("sale " + id + ": no server confirmed whether it was recorded"));
         ledger.refused().forEach(text -> faults.add("refused: sale " + text));
         Map<String, NodeCopies.Totals> expected = new TreeMap<>(before);
         ledger.acknowledged()

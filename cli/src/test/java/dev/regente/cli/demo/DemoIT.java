@@ -53,7 +53,7 @@ class DemoIT {
         assertThat(status).isEqualTo(1);
         assertThat(out.toString())
                 .contains(
-                        "failed: a node ended while the cluster started",
+                        "failed: a node exited while the cluster was starting",
                         "--safety classic is not supported",
                         "are kept in ");
         Path kept = Path.of(out.toString().strip().replaceAll("(?s).*are kept in ", ""));

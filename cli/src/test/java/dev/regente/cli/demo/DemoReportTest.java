@@ -31,7 +31,7 @@ class DemoReportTest {
     @Test
     void missingKillsOrReturnAndFaultsAreFailures() {
         assertThat(failures(List.of(PRINCIPAL, TEMPORARY), true, CORRECT, List.of()))
-                .containsExactly("only 2 kills, not 3");
+                .containsExactly("only 2 kills were carried out, but at least 3 are required");
         assertThat(failures(List.of(PRINCIPAL, PRINCIPAL, PRINCIPAL), true, CORRECT, List.of()))
                 .containsExactly("no temporary coordinator was killed");
         assertThat(failures(List.of(TEMPORARY, TEMPORARY, TEMPORARY), false, CORRECT, List.of()))

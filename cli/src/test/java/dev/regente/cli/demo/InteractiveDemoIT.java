@@ -86,7 +86,7 @@ class InteractiveDemoIT {
                 .containsSubsequence(
                         "Node 3, the principal, coordinates",
                         "Killed node 3",
-                        "Node 2 coordinates for the time being",
+                        "Node 2 is the temporary coordinator",
                         "Please type a number",
                         "Killed node 2",
                         "Fewer than a majority",

@@ -109,7 +109,9 @@ class ImportByIdIT {
                 sale("b2", "2021-03-04", "2.00", "no"));
 
         assertThat(merge(1, file))
-                .contains("line 3: b2: the file has this sale as voided", "line 4: b3: another sale has this id")
+                .contains(
+                        "line 3: b2: this sale is voided in the file but not on the servers",
+                        "line 4: b3: another sale has this id")
                 .contains("line 6: b5: there is no store lost-store", "line 8: b2: ")
                 .contains("1 recorded, 1 were there already, 5 left out");
         merge(0, file, "--skip-bad");
@@ -131,7 +133,7 @@ class ImportByIdIT {
             })
     void nothingOfADamagedFileIsRecorded(String line) throws Exception {
         assertThat(merge(1, List.of(sale("c1", "2021-03-05", "1.00", "no"), line)))
-                .contains("Not done", "line 3 is not as \"sales export FILE.csv\" writes it");
+                .contains("Not done", "line 3 is not in the export format");
         assertThat(exported("2021-03-05")).isEmpty();
     }
 }

@@ -29,7 +29,7 @@ class ImportPageIT extends PagesFixture {
         browser.await("document.getElementById('import-file') !== null");
 
         browser.find("#import-file").sendKeys(file.toString());
-        browser.awaitText("#import .error", "A coluna do valor ou a da loja não foi reconhecida");
+        browser.awaitText("#import .error", "Qual coluna tem o valor de cada venda?");
         choose("[aria-labelledby='import-heading-2']", "amount");
         browser.awaitText("#import .error", "Nenhuma coluna traz o vendedor");
         choose("#import-seller", "45678901234");

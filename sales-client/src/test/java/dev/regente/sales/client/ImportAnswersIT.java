@@ -88,7 +88,7 @@ class ImportAnswersIT {
                         "--column \"amount=Cobrado XP\"",
                         "Valor: 2 lines, R$ 102.00",
                         "--column amount=Valor",
-                        "Are the lines with these values of the column Tipo sales, returns, or neither?",
+                        "Are the lines with these values in the column Tipo sales, returns, or neither?",
                         "Venda: 1 line, R$ 97.00",
                         "Bônus $x: 1 line, R$ 5.00",
                         "--sale 'Tipo=Bônus $x' or --return 'Tipo=Bônus $x' or --skip 'Tipo=Bônus $x'");
@@ -197,8 +197,8 @@ class ImportAnswersIT {
         Result role = importFile(DOUBTFUL, "--column", "price=Valor");
 
         assertThat(role.status()).isEqualTo(2);
-        assertThat(role.err()).contains("'price' is no role of a column");
+        assertThat(role.err()).contains("'price' is not a column role");
         assertThat(importFile(DOUBTFUL, "--column", "amount=Bruto").err())
-                .contains("there is no column Bruto", "Cobrado XP");
+                .contains("the column Bruto does not exist", "Cobrado XP");
     }
 }

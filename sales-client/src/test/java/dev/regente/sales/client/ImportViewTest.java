@@ -34,18 +34,19 @@ class ImportViewTest {
             delimiter = '|',
             value = {
                 "''                                             | the file is empty",
-                "boutique,amount                                | must name the columns store and amount",
-                "store,amount,store/x,1,y                       | names a column twice",
+                "boutique,amount                                | does not say which store these sales are from",
+                "boutique,how much                              | no amount column and no store column was recognized",
+                "store,amount,store/x,1,y                       | several columns have the same meaning",
                 "\"store,amount/x,1                             | line 1: a quote is not closed",
                 "<html><table><tr><td>loja                      | it is a web page",
-                "loja;valor/sul;5,00                            | no column names the seller",
+                "loja;valor/sul;5,00                            | the file has no seller column",
                 "loja;total;valor total;vendedor/sul;5;5;Zé     | total, valor total",
-                "loja,valor,nota,vendedor/sul,10,50,Zé          | a comma seems to cut the amounts",
-                "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | may be the price of one piece",
-                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | is Data do movimento the day of the sale",
-                "filial;quanto/sul;5                            | not: filial, quanto",
-                "store;date;amount;seller/sul;01.02.2026;5.00;Zé | the day may stand first or the month",
-                "store;date;amount;seller/sul;13.02.2026;5;Zé/sul;02.13.2026;5;Zé | the day stands first, in 02.13.2026 the month"
+                "loja,valor,nota,vendedor/sul,10,50,Zé          | decimal commas seem to split the amounts",
+                "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | may be a unit price",
+                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | Data do movimento may hold the date of the sale",
+                "filial;quanto/sul;5                            | The headings are: filial, quanto",
+                "store;date;amount;seller/sul;01.02.2026;5.00;Zé | dates like 01.02.2026 are ambiguous",
+                "store;date;amount;seller/sul;13.02.2026;5;Zé/sul;02.13.2026;5;Zé | has the day first, but 02.13.2026 has the month first"
             })
     void refusalNamesItsCause(String text, String message) throws Exception {
         Path file = Files.writeString(directory.resolve("sales.csv"), text.replace('/', '\n'));

@@ -309,13 +309,13 @@ class SalesCommandIT {
         assertThat(refused.out()).isEmpty();
         assertThat(refused.err().lines())
                 .containsExactly(
-                        "line 3: 'x' is no amount like 199.90",
+                        "line 3: 'x' is not an amount like 199.90",
                         "line 4: there is no store s9",
-                        "The servers have no store of these names in the column store. If a store has another name there,"
-                                + " give --store-name \"NAME=ID\"; regente sales stores lists the ids.",
+                        "These names in the column store match no known store. Map a name to a store with"
+                                + " --store-name \"NAME=ID\"; \"regente sales stores\" lists the ids.",
                         "  s9: 1 line, R$ 3.00",
-                        "Not done: nothing was recorded: lines that cannot be sales: 2; fix the file, or leave"
-                                + " them out with --skip-bad");
+                        "Not done: 2 invalid line(s), so nothing was imported. Fix the file, or use"
+                                + " --skip-bad to import only the valid lines");
         assertThat(node.asked("/api/batches")).isEmpty();
 
         Path rejects = directory.resolve("bad.csv");
@@ -438,8 +438,8 @@ class SalesCommandIT {
         assertThat(stopped.err().lines())
                 .endsWith(
                         "line 3: the date is in the future",
-                        "Not done: nothing was recorded: lines that cannot be sales: 1; fix the file, or leave"
-                                + " them out with --skip-bad");
+                        "Not done: 1 invalid line(s), so nothing was imported. Fix the file, or use"
+                                + " --skip-bad to import only the valid lines");
         assertThat(left.status()).isZero();
         assertThat(left.err()).endsWith("linha 3: a data está no futuro\n");
         assertThat(left.out()).isEqualTo("Registradas: 2; já estavam lá: 0; deixadas de fora: 1.\n");
@@ -466,8 +466,8 @@ class SalesCommandIT {
         assertThat(stopped.err().lines())
                 .endsWith(
                         "line 502: the date is in the future",
-                        "Not done: stopped after 500 sales: some lines are invalid; correct them, and import"
-                                + " the file again with --again, which leaves out what is there already");
+                        "Not done: the import stopped after 500 sales because some lines are invalid. Fix them and import"
+                                + " the file again with --again, which skips the sales already recorded");
     }
 
     private static List<SaleRow> rows(Path path) throws Exception {
@@ -520,7 +520,9 @@ class SalesCommandIT {
         assertThat(found.path("same").asInt()).isEqualTo(1);
         assertThat(stopped.status()).isEqualTo(1);
         assertThat(stopped.err())
-                .contains("day.csv: 4 sales, Jun 1, 2023 to Jun 2, 2023, R$ 13.00", "look like sales already there: 1");
+                .contains(
+                        "day.csv: 4 sales, Jun 1, 2023 to Jun 2, 2023, R$ 13.00",
+                        "1 line(s) look like sales that are already recorded");
         assertThat(declined.status()).isEqualTo(1);
         assertThat(node.asked("/api/batches")).isEmpty();
     }
@@ -563,7 +565,7 @@ class SalesCommandIT {
         Result stopped = run("import", other);
         Result all = run("import", other, "--all");
 
-        assertThat(stopped.err()).contains("look like sales already there: 1");
+        assertThat(stopped.err()).contains("1 line(s) look like sales that are already recorded");
         assertThat(all.out()).isEqualTo("1 recorded, 0 were there already, 0 left out.\n");
         assertThat(requestBody("/api/batches", 0).at("/sales/0/id").asText())
                 .hasSize(36)
@@ -587,7 +589,8 @@ class SalesCommandIT {
         run("import", file, "--again");
 
         assertThat(stopped.status()).isEqualTo(1);
-        assertThat(stopped.err()).contains("a recorded sale from elsewhere has the id 701 of the column id: --all");
+        assertThat(stopped.err())
+                .contains("the id 701 in the column id already belongs to a sale from another source. Use --all");
         assertThat(answered.out()).isEqualTo("1 recorded, 0 were there already, 0 left out.\n");
         List<String> ids = new ArrayList<>();
         for (FakeNode.Asked asked : node.asked("/api/batches")) {
@@ -700,7 +703,7 @@ class SalesCommandIT {
         Result sold = run("import", file("loja;valor;cliente\ns1;1,00;Ana\n").toString());
 
         assertThat(sold.out()).startsWith("1 recorded");
-        assertThat(sold.err()).contains("who bought, was not recorded");
+        assertThat(sold.err()).contains("Payment methods and customers were not recorded");
         assertThat(node.asked("/api/batches").get(2).body()).doesNotContain("Ana");
         assertThat(returned.status()).isEqualTo(1);
         assertThat(returned.err()).contains("node 2 does not yet understand");
@@ -751,7 +754,7 @@ class SalesCommandIT {
         Result missing = run("import", directory.resolve("none.csv").toString());
 
         assertThat(stopped.status()).isEqualTo(1);
-        assertThat(stopped.err()).contains("May have been done: stopped with 0 recorded", "again to go on");
+        assertThat(stopped.err()).contains("May have been done: the import stopped after 0 sales", "again to continue");
         assertThat(missing.status()).isEqualTo(1);
         assertThat(missing.err())
                 .contains("Nothing was imported from ", "none.csv: ")
@@ -793,11 +796,11 @@ class SalesCommandIT {
                 .containsSubsequence(
                         "Node 1 says: coordinator 3, term 7",
                         "node 3 leads, in term 7  (heard)",
-                        "node 3 is suspected  (silent)");
+                        "node 3 is suspected to be down  (silent)");
         assertThat(people.err().lines())
                 .containsExactly(
                         "listening to " + node.address(),
-                        node.address() + " tells no more; asking the next node",
+                        "lost the connection to " + node.address() + "; trying the next node",
                         "listening to " + node.address());
         assertThat(node.asked("/api/events")).allMatch(asked -> asked.authorization() == null);
     }
@@ -892,7 +895,7 @@ class SalesCommandIT {
         assertThat(registered.out()).isEqualTo("Account opened: Rita.\n");
         assertThat(node.asked("/api/users").get(0).authorization()).isNull();
         assertThat(requestBody("/api/users", 0).path("role").asText()).isEqualTo("seller");
-        assertThat(changed.out()).isEqualTo("The password is changed.\n");
+        assertThat(changed.out()).isEqualTo("Password changed.\n");
         assertThat(requestBody("/api/session/password", 0))
                 .isEqualTo(json.readTree("{\"current\":\"first\",\"password\":\"second\"}"));
     }
@@ -909,7 +912,7 @@ class SalesCommandIT {
                 run(new ScriptedTerminal("fresh"), "reset-password", "--cpf", "99988877766", "--password-stdin");
 
         assertThat(closed.out()).startsWith("Account closed: Rita.");
-        assertThat(opened.out()).isEqualTo("The password is changed.\n");
+        assertThat(opened.out()).isEqualTo("Password changed.\n");
         assertThat(requestBody("/api/users/99988877766/password", 0))
                 .isEqualTo(json.readTree("{\"password\":\"fresh\"}"));
     }
@@ -989,7 +992,7 @@ class SalesCommandIT {
 
         assertThat(menu.status()).isZero();
         assertThat(terminal.allLinesRead()).isTrue();
-        assertThat(terminal.shown()).contains("a day that exists, like 31/01/2023. (Enter alone: go back.)", "Bye.");
+        assertThat(terminal.shown()).contains("a valid date, like 31/01/2023. (Press Enter to go back.)", "Bye.");
     }
 
     @Test
@@ -1044,7 +1047,7 @@ class SalesCommandIT {
 
         assertThat(node.asked("/api/sales")).hasSize(4);
         assertThat(terminal.shown())
-                .contains("May have been done", "Already recorded before")
+                .contains("May have been done", "Already recorded earlier")
                 .doesNotContain("Not done");
     }
 
@@ -1093,8 +1096,8 @@ class SalesCommandIT {
         assertThat(menu.status()).isZero();
         assertThat(terminal.allLinesRead()).isTrue();
         assertThat(terminal.shown())
-                .contains("2 sales, total R$ 560.00", "Leste: R$ 530.00", "day that exists", "cannot be before")
-                .contains("There is no sale here.")
+                .contains("2 sales, total R$ 560.00", "Leste: R$ 530.00", "a valid date", "cannot be before")
+                .contains("No matching sales.")
                 .endsWith("Bye.\n");
     }
 

@@ -39,7 +39,7 @@ public final class ExportedSales implements Closeable {
         private final int line;
 
         NotAnExport(int line) {
-            super("line " + line + " is not that of an export");
+            super("line " + line + " is not in the export format");
             this.line = line;
         }
 

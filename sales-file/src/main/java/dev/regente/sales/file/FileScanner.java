@@ -215,7 +215,7 @@ final class FileScanner<E extends Exception> {
         if (repeated && line.number() == firstLine) {
             visitor.bad(new InvalidLine(
                             "repeated-table",
-                            "from here on, lines repeat or sum up other sales of this file, or are no sales: delete them")
+                            "the section that starts here repeats or summarizes other sales, or has no sales: delete it")
                     .at(line));
         }
         try {
@@ -283,7 +283,7 @@ final class FileScanner<E extends Exception> {
         } else if (ambiguityDetector != null) {
             ambiguityDetector.addExcluded(line, parser.groupKey(format, dateAbove), false, fault);
         }
-        String question = "{}: the total of the whole order again, or one more item?";
+        String question = "{} could be the order total repeated, or another item: use --once-per or --each-line";
         visitor.bad(
                 (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT))).at(line));
     }

@@ -110,12 +110,12 @@ public final class SalesFile {
         try {
             return openTable(content, options, catalog);
         } catch (UnusableFile e) {
-            if (e.reason().equals("file-header")
+            if (e.isMissingColumn()
                     && options.store() == null
                     && catalog.onlyStore().isPresent()) {
                 return open(content, options.withStore(catalog.onlyStore().get()), catalog);
             }
-            throw e.reason().equals("file-header")
+            throw e.isMissingColumn()
                     ? e.withQuestions(new OptionPreview(content, options, catalog, SalesFile::preview)
                             .askForAmountColumn(e.headings()))
                     : e;

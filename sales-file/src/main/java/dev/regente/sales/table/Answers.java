@@ -138,7 +138,7 @@ public final class Answers {
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
             case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
-            default -> throw new IllegalArgumentException("'" + displayText(text) + "' is no answer");
+            default -> throw new IllegalArgumentException("'" + displayText(text) + "' is not a known import option");
         }
     }
 
@@ -158,7 +158,7 @@ public final class Answers {
             return null;
         }
         String roles = Arrays.stream(Field.values()).map(Answers::word).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("'" + displayText(name) + "' is no role of a column; give one of " + roles
+        throw new IllegalArgumentException("'" + displayText(name) + "' is not a column role; use one of " + roles
                 + ", " + UNIT_PRICE + ", " + IGNORE);
     }
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -213,7 +214,7 @@ public final class TableFile {
             throw found.refusal().get();
         }
         if (!requiredFields.stream().allMatch(found::has)) {
-            throw missingHeaderError(Optional.of(header));
+            throw missingColumnsError(header, found::has);
         }
         return found;
     }
@@ -254,8 +255,11 @@ public final class TableFile {
     }
 
     private boolean isHeader(List<String> cells) {
-        List<String> names = withNewNames(cells);
-        return requiredFields.stream().allMatch(field -> Headings.hasHeading(field, names) || isAnswered(field, cells));
+        return requiredFields.stream().allMatch(field -> hasColumn(field, cells));
+    }
+
+    private boolean hasColumn(Field field, List<String> cells) {
+        return Headings.hasHeading(field, withNewNames(cells)) || isAnswered(field, cells);
     }
 
     private boolean isAnswered(Field field, List<String> cells) {
@@ -279,8 +283,18 @@ public final class TableFile {
         if (closest.isEmpty()) {
             return new UnusableFile("file-empty");
         }
+        List<String> cells = closest.get();
+        return missingColumnsError(cells, field -> hasColumn(field, cells));
+    }
+
+    /** Returns the error for headings without all required columns. Its reason tells which ones are missing. */
+    private UnusableFile missingColumnsError(List<String> header, Predicate<Field> isPresent) {
+        List<Field> missing = requiredFields.stream().filter(isPresent.negate()).toList();
+        String reason = missing.equals(List.of(Field.AMOUNT))
+                ? UnusableFile.NO_AMOUNT_COLUMN
+                : missing.equals(List.of(Field.STORE)) ? UnusableFile.NO_STORE_COLUMN : UnusableFile.NO_HEADER;
         String more = sheets.size() > 1 ? " (--sheet: " + String.join(", ", sheets) + ")" : "";
-        return new UnusableFile("file-header", joinHeadings(closest.get()) + more).withHeadings(closest.get());
+        return new UnusableFile(reason, joinHeadings(header) + more).withHeadings(header);
     }
 
     private static String joinHeadings(List<String> header) {

@@ -8,6 +8,15 @@ import java.util.List;
  * into a message in the user's language.
  */
 public final class UnusableFile extends IOException {
+    /** The reason if neither an amount column nor a store column was recognized. */
+    static final String NO_HEADER = "file-header";
+
+    /** The reason if only the amount column is missing. */
+    static final String NO_AMOUNT_COLUMN = "file-amount";
+
+    /** The reason if only the store column is missing. */
+    static final String NO_STORE_COLUMN = "file-store";
+
     private final String reason;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();
@@ -42,6 +51,11 @@ public final class UnusableFile extends IOException {
 
     public List<ImportQuestion> questions() {
         return questions;
+    }
+
+    /** Returns whether the problem is that the amount column, the store column or both are missing. */
+    public boolean isMissingColumn() {
+        return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(reason);
     }
 
     public String reason() {

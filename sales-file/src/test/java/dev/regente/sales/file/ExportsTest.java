@@ -119,7 +119,7 @@ class ExportsTest {
 
         assertThat(summary.stores()).containsOnlyKeys("sul");
         assertThatThrownBy(() -> SalesFile.open(content, ImportOptions.NONE, Upload.STORES))
-                .hasMessageContaining("file-header");
+                .hasMessageContaining("file-store");
     }
 
     @Test

@@ -227,7 +227,7 @@ class SalesFileFormatsTest {
                 "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | file-price",
                 "loja;qtd;valor;total;vendedor/sul;2;5;10;Zé    | file-price",
                 "loja;valor;vendedor;Data do movimento/sul;5;Zé; | file-date [Data do movimento, column=date=Data do movimento",
-                "filial;quanto/sul;5                            | file-header [filial, quanto]"
+                "filial;quanto/sul;5                            | file-amount [filial, quanto]"
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8))

@@ -108,7 +108,9 @@ class SalesFileTest {
             delimiter = '|',
             value = {
                 "''                        | file-empty",
-                "boutique,amount           | file-header",
+                "boutique,amount           | file-store",
+                "store,sum of all          | file-amount",
+                "boutique,how much         | file-header",
                 "store,amount,store/x,1,y  | file-columns",
                 "\"store,amount/x,1        | file-quote [1]"
             })
@@ -127,9 +129,9 @@ class SalesFileTest {
                 "\"s1,5.00          | line-quotes | a quote is not closed",
                 "\"s1\"x,5.00       | line-quotes | text after a closing quote",
                 "s1,0,00            | line-fields | 3 fields",
-                "s1,0               | bad-amount  | '0' is no amount",
-                "s1,1e3             | bad-amount  | '1e3' is no amount",
-                ",5.00              | bad-store   | no store"
+                "s1,0               | bad-amount  | '0' is not a valid amount",
+                "s1,1e3             | bad-amount  | '1e3' is not an amount",
+                ",5.00              | bad-store   | the store is missing"
             })
     void invalidLineIsReportedAndOthersAreRead(String line, String reason, String detail) throws Exception {
         WholeFile content = readFile("store,amount\ns1,1.00\n" + line + "\ns1,2.00\n");

@@ -45,7 +45,7 @@ public final class AccountCommands {
                 required = true,
                 paramLabel = "CPF",
                 converter = Converters.Cpf.class,
-                description = "The 11 digits.")
+                description = "The user's CPF (11 digits).")
         String cpf;
     }
 
@@ -85,7 +85,7 @@ public final class AccountCommands {
     }
 
     /** Deletes the saved session, and ends it at the server if one can be reached. */
-    @Command(name = "logout", description = "End the login kept on this machine.")
+    @Command(name = "logout", description = "Log out and delete the saved session.")
     public static final class Logout extends SalesAction {
         @Override
         protected void run() throws SalesException {
@@ -144,7 +144,11 @@ public final class AccountCommands {
         @Mixin
         private AccountOptions account;
 
-        @Option(names = "--role", required = true, paramLabel = "seller|manager", description = "What they may do.")
+        @Option(
+                names = "--role",
+                required = true,
+                paramLabel = "seller|manager",
+                description = "The role of the new user.")
         private String role;
 
         @Mixin

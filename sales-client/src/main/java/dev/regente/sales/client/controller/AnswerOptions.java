@@ -11,7 +11,7 @@ final class AnswerOptions {
             names = "--column",
             paramLabel = "ROLE=COLUMN",
             description =
-                    "What a column is, as in amount=Gross. Roles: amount, unit-price (times the quantity), date, store, seller, product, note, payment,"
+                    "Assign a role to a column, as in amount=Gross. Roles: amount, unit-price (times the quantity), date, store, seller, product, note, payment,"
                             + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
                             + " A column is named by its heading, or as #3.")
     private List<String> columns = new ArrayList<>();
@@ -19,7 +19,7 @@ final class AnswerOptions {
     @Option(
             names = "--sale",
             paramLabel = "COLUMN=VALUE",
-            description = "Lines with this value are sales. The value * stands for all that are not known.")
+            description = "Lines with this value are sales. The value * matches all unrecognized values.")
     private List<String> sales = new ArrayList<>();
 
     @Option(names = "--return", paramLabel = "COLUMN=VALUE", description = "Lines with this value are returns.")
@@ -31,7 +31,7 @@ final class AnswerOptions {
     @Option(
             names = "--store-name",
             paramLabel = "NAME=ID",
-            description = "The store that a name in the file means, if the servers know it by another.")
+            description = "Map a store name used in the file to the id of a known store.")
     private List<String> storeNames = new ArrayList<>();
 
     @Option(
@@ -51,7 +51,7 @@ final class AnswerOptions {
 
     @Option(
             names = "--guess",
-            description = "Ask nothing and use no saved layout: what is not known to be something else is a sale, as in"
+            description = "Ask nothing and use no saved layout: treat every unrecognized line as a sale, as in"
                     + " release 0.3. The sum may be wrong.")
     private boolean guess;
 

@@ -18,13 +18,13 @@ public final class CatalogCommands {
 
     /** A command that prints chains, stores or sellers with their ids. */
     private abstract static class Listing extends SalesAction {
-        final void print(List<Place> places) {
+        final void print(List<Place> places, String emptyKey) {
             ArrayNode result = JsonNodeFactory.instance.arrayNode();
             places.forEach(place -> result.addObject().put("id", place.id()).put("name", place.name()));
             String lines = places.stream()
                     .map(place -> place.id() + "  " + place.name())
                     .collect(Collectors.joining(System.lineSeparator()));
-            print(result, places.isEmpty() ? texts().text("menu.none") : lines);
+            print(result, places.isEmpty() ? texts().text(emptyKey) : lines);
         }
     }
 
@@ -32,7 +32,7 @@ public final class CatalogCommands {
     public static final class Stores extends Listing {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().stores());
+            print(options().loggedInClient().stores(), "menu.none.store");
         }
     }
 
@@ -40,7 +40,7 @@ public final class CatalogCommands {
     public static final class Chains extends Listing {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().chains());
+            print(options().loggedInClient().chains(), "menu.none.chain");
         }
     }
 
@@ -48,7 +48,7 @@ public final class CatalogCommands {
     public static final class Sellers extends Listing {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().sellers());
+            print(options().loggedInClient().sellers(), "menu.none.seller");
         }
     }
 
@@ -57,16 +57,15 @@ public final class CatalogCommands {
         @Option(names = "--id", required = true, paramLabel = "ID", description = "Letters, digits and hyphens.")
         private String id;
 
-        @Option(names = "--name", required = true, paramLabel = "NAME", description = "Its name.")
+        @Option(names = "--name", required = true, paramLabel = "NAME", description = "The display name.")
         private String name;
 
-        private String createdMessage(SalesAction action, JsonNode answer) {
-            return action.texts()
-                    .text("catalog.done", SafeText.of(answer.path("name").asText(name)), id);
+        private String createdMessage(SalesAction action, String key, JsonNode answer) {
+            return action.texts().text(key, SafeText.of(answer.path("name").asText(name)), id);
         }
     }
 
-    @Command(name = "add-chain", description = "Open a chain (managers only).")
+    @Command(name = "add-chain", description = "Create a chain (managers only).")
     public static final class AddChain extends SalesAction.Change {
         @Mixin
         private EntryOptions chain;
@@ -74,11 +73,11 @@ public final class CatalogCommands {
         @Override
         protected void run() throws SalesException {
             JsonNode answer = options().loggedInClient().addChain(chain.id, chain.name);
-            print(answer, chain.createdMessage(this, answer));
+            print(answer, chain.createdMessage(this, "catalog.chain.done", answer));
         }
     }
 
-    @Command(name = "add-store", description = "Open a store (managers only).")
+    @Command(name = "add-store", description = "Create a store (managers only).")
     public static final class AddStore extends SalesAction.Change {
         @Mixin
         private EntryOptions store;
@@ -88,7 +87,7 @@ public final class CatalogCommands {
                 required = true,
                 paramLabel = "CNPJ",
                 converter = Converters.Cnpj.class,
-                description = "Its 14 letters and digits.")
+                description = "The store's CNPJ (14 characters).")
         private String cnpj;
 
         @Option(
@@ -101,7 +100,7 @@ public final class CatalogCommands {
         @Override
         protected void run() throws SalesException {
             JsonNode answer = options().loggedInClient().addStore(store.id, store.name, cnpj, chain);
-            print(answer, store.createdMessage(this, answer));
+            print(answer, store.createdMessage(this, "catalog.store.done", answer));
         }
     }
 }

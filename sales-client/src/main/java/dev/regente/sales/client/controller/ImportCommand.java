@@ -43,13 +43,13 @@ import picocli.CommandLine.Parameters;
         description = {
             "Record the sales of a file: CSV as spreadsheets, tills and web shops save it, or an Excel workbook (.xlsx).",
             "One line names the columns: store and amount and, if wanted, date, id, seller, product, note, payment and customer.",
-            "If the file gives reason to doubt its sum, nothing is recorded, and the message names the options that settle it.",
-            "Bad lines are named before anything is sent. Importing the same file again records nothing twice."
+            "If the file is ambiguous, nothing is recorded, and the message lists the options that resolve the ambiguity.",
+            "Invalid lines are reported before anything is sent. Importing the same file again records nothing twice."
         })
 public final class ImportCommand extends SalesAction.Change {
     private static final int MAX_SHOWN = 20;
 
-    @Parameters(paramLabel = "FILE", description = "The file as it was saved.")
+    @Parameters(paramLabel = "FILE", description = "The CSV or .xlsx file to import.")
     private Path file;
 
     @Option(names = "--dry-run", description = "Only show what the file holds; nothing is recorded.")
@@ -71,16 +71,16 @@ public final class ImportCommand extends SalesAction.Change {
     static final class DuplicateOptions {
         @Option(
                 names = "--again",
-                description = "Record what is not there yet, and leave out lines that look like sales already there.")
+                description = "Record only new sales; skip lines that look like sales already recorded.")
         private boolean again;
 
-        @Option(names = "--all", description = "Record also lines that look like sales already there.")
+        @Option(names = "--all", description = "Also record lines that look like sales already recorded.")
         private boolean all;
 
         @Option(
                 names = "--by-id",
                 description =
-                        "For a CSV file that export wrote: record the sales whose ids are not there, and no others.")
+                        "For a CSV file written by 'export': record only the sales whose ids the servers do not have.")
         private boolean byId;
     }
 
@@ -154,8 +154,7 @@ public final class ImportCommand extends SalesAction.Change {
                     || seller != null
                     || sheet != null
                     || encoding != null) {
-                throw usageError(
-                        "--by-id reads the file as export wrote it: give no option but --dry-run and --skip-bad");
+                throw usageError("--by-id can only be combined with --dry-run and --skip-bad");
             }
             byId = new ImportById(this, file);
             byId.run(dryRun, skipBad);
@@ -216,7 +215,7 @@ public final class ImportCommand extends SalesAction.Change {
                 ? null
                 : Money.parse(expectedTotal, Money.Decimals.UNKNOWN)
                         .orElseThrow(() -> usageError(
-                                "--expect-total is an amount like 1234.50, not " + SafeText.of(expectedTotal)));
+                                "--expect-total must be an amount like 1234.50, not " + SafeText.of(expectedTotal)));
         ImportOptions options = given;
         while (true) {
             ProgressBar bar = progressBar(0);
@@ -288,12 +287,7 @@ public final class ImportCommand extends SalesAction.Change {
             default -> {}
         }
         showQuestions(e.questions());
-        boolean lacksOnlyAmount = store != null && e.reason().equals("file-header");
-        String reason = new ImportView(texts())
-                .unusable(
-                        lacksOnlyAmount
-                                ? new UnusableFile("file-amount", e.arguments().get(0))
-                                : e);
+        String reason = new ImportView(texts()).unusable(e);
         throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), SafeText.of(reason));
     }
 

@@ -38,9 +38,9 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     private boolean report(String id) throws SalesException, Dialog.EndOfInput {
         ReportQuery query =
                 switch (id) {
-                    case "seller" -> queryFor(Kind.SELLER, choose("menu.choose.seller", client.sellers()));
-                    case "store" -> queryFor(Kind.STORE, choose("menu.choose.store", client.stores()));
-                    case "chain" -> queryFor(Kind.CHAIN, choose("menu.choose.chain", client.chains()));
+                    case "seller" -> queryFor(Kind.SELLER, choose("seller", client.sellers()));
+                    case "store" -> queryFor(Kind.STORE, choose("store", client.stores()));
+                    case "chain" -> queryFor(Kind.CHAIN, choose("chain", client.chains()));
                     case "network" -> queryForPeriod(Kind.NETWORK, null);
                     case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
                     default -> ReportQuery.of(Kind.BEST_SELLER);
@@ -51,12 +51,13 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         return query != null;
     }
 
-    private Optional<Place> choose(String titleKey, List<Place> places) throws Dialog.EndOfInput {
+    /** Asks for a seller, store or chain, as named by {@code subject}. Returns empty if there is none to choose. */
+    private Optional<Place> choose(String subject, List<Place> places) throws Dialog.EndOfInput {
         if (places.isEmpty()) {
-            dialog.showMessage("menu.none");
+            dialog.showMessage("menu.none." + subject);
             return Optional.empty();
         }
-        return dialog.choose(titleKey, places);
+        return dialog.choose("menu.choose." + subject, places);
     }
 
     /** Returns the query for a report on the chosen seller, store or chain; null if the user chose none. */
@@ -100,7 +101,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     }
 
     private boolean closeUser() throws SalesException, Dialog.EndOfInput {
-        Optional<Place> seller = choose("menu.choose.seller", client.sellers());
+        Optional<Place> seller = choose("seller", client.sellers());
         if (seller.isEmpty() || !dialog.confirm("prompt.close", seller.get().name())) {
             return false;
         }

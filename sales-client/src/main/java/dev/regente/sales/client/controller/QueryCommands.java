@@ -72,7 +72,7 @@ public final class QueryCommands {
         }
     }
 
-    @Command(name = "report", description = "Ask for totals and rankings.")
+    @Command(name = "report", description = "Show totals and rankings.")
     public static final class Report extends SalesAction {
         @Parameters(
                 paramLabel =
@@ -128,7 +128,10 @@ public final class QueryCommands {
         @Option(names = "--limit", paramLabel = "N", description = "How many, 1 to 500 (default: 50).")
         private int limit = 50;
 
-        @Option(names = "--after", paramLabel = "PLACE", description = "Continue from here: 'next' of the page before.")
+        @Option(
+                names = "--after",
+                paramLabel = "PLACE",
+                description = "Continue after this position, which the previous page prints.")
         private String after;
 
         @Override
@@ -152,7 +155,7 @@ public final class QueryCommands {
     }
 
     /** Shows which coordinator each node knows; needs no login. */
-    @Command(name = "status", description = "Ask every node who coordinates.")
+    @Command(name = "status", description = "Show the state of every node, and which one is the coordinator.")
     public static final class Status extends SalesAction {
         @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")
         private boolean check;

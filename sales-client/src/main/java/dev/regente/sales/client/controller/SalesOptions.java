@@ -34,7 +34,7 @@ public final class SalesOptions {
             converter = Converters.Server.class,
             defaultValue = "${env:REGENTE_SERVERS}",
             description =
-                    "Any nodes of the cluster, separated by commas; the others are found. Default: $REGENTE_SERVERS, else those"
+                    "One or more nodes of the cluster, separated by commas; the others are discovered. Default: $REGENTE_SERVERS, else those"
                             + " of the last login, else " + DEFAULT_SERVER + ".")
     private List<NodeAddress> servers;
 

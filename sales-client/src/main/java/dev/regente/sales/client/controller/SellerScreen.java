@@ -53,7 +53,7 @@ final class SellerScreen implements Menu.Screen {
         } else {
             List<Place> stores = client.stores();
             if (stores.isEmpty()) {
-                dialog.showMessage("menu.none");
+                dialog.showMessage("menu.none.store");
                 return false;
             }
             Optional<Place> store = dialog.choose("menu.stores", stores);

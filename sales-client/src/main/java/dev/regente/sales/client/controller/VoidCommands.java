@@ -17,7 +17,8 @@ public final class VoidCommands {
     @Command(
             name = "void",
             header = "Void a sale or a whole import (managers only).",
-            description = "Void a sale, or a whole import (managers only). A person is shown the sale, and asked.")
+            description =
+                    "Void a sale, or a whole import (managers only). In a terminal, shows the sale and asks for confirmation.")
     public static final class VoidSales extends SalesAction.Change {
         @ArgGroup(multiplicity = "1")
         private Target target;
@@ -31,7 +32,11 @@ public final class VoidCommands {
             private String importId;
         }
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept with the sale.")
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "The reason, which is kept with the sale.")
         private String reason;
 
         @Option(names = "--yes", description = "Do not ask for confirmation.")
@@ -78,7 +83,11 @@ public final class VoidCommands {
         @Option(names = "--import", required = true, paramLabel = "ID", description = "The import, see 'imports'.")
         private String importId;
 
-        @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept in the audit trail.")
+        @Option(
+                names = "--reason",
+                required = true,
+                paramLabel = "TEXT",
+                description = "The reason, which is kept in the audit trail.")
         private String reason;
 
         @Option(names = "--all", description = "Also restore sales that were imported again since.")

@@ -93,14 +93,14 @@ final class ClusterHttp {
     JsonNode get(NodeAddress node, String path, String token, Duration timeout)
             throws IOException, InterruptedException {
         if (token != null && !maySendSecrets(node)) {
-            throw new IOException("the session would travel unencrypted");
+            throw new IOException("refusing to send the session token over unencrypted HTTP");
         }
         HttpResponse<byte[]> response = exchange(node, Request.read(path, token), timeout);
         if (response.statusCode() == 404) {
             throw new FileNotFoundException(path);
         }
         if (response.statusCode() != 200) {
-            throw new IOException("status " + response.statusCode());
+            throw new IOException("HTTP status " + response.statusCode());
         }
         return json.readTree(response.body());
     }
@@ -336,7 +336,7 @@ final class ClusterHttp {
                         target.toString(),
                         next.toString());
             }
-            lastFailure = new AttemptFailure(target.toString(), "sent-on", "sent on to " + next);
+            lastFailure = new AttemptFailure(target.toString(), "sent-on", "redirected to " + next);
             target = next;
             redirectsInARow++;
             // Two nodes that redirect to each other have lost their leader: wait instead of following them in circles.

@@ -139,7 +139,7 @@ public final class Importer implements SaleVisitor<SalesException> {
             return rows.stream().map(SaleRow::withoutDetails).toList();
         }
         if (unknownField) {
-            String why = "a server does not know returns yet: run the newest version on every node";
+            String why = "a server is too old to record returns: upgrade every node";
             throw e.as(e.kind(), "old-node", List.of(why));
         }
         if (e.reason().equals("too-large") && rows.size() > 1) { // the server's limit is in bytes
@@ -174,8 +174,7 @@ public final class Importer implements SaleVisitor<SalesException> {
                             ? new BadLine(
                                     row.line(),
                                     "recorded-otherwise",
-                                    "an earlier import recorded this line with something else in it, such as another"
-                                            + " day",
+                                    "an earlier import recorded this line with different values, such as another date",
                                     row.text())
                             : new BadLine(row.line(), fault.reason(), fault.detail(), row.text());
                 })

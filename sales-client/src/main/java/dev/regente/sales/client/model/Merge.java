@@ -97,7 +97,10 @@ public final class Merge {
             report(row, "other-content", "another sale has this id; record this one under a new id");
         } else if (entry.voided() && !sale.voided()) {
             // The servers may have lost the cancellation, or a manager may have undone it. Only a manager can decide.
-            report(row, "voided-in-file", "the file has this sale as voided, the servers as valid; see sales void");
+            report(
+                    row,
+                    "voided-in-file",
+                    "this sale is voided in the file but not on the servers; use 'sales void' if it should be");
         } else {
             present++;
         }

@@ -23,7 +23,7 @@ public record NodeAddress(String scheme, String host, int port) {
     public static NodeAddress parse(String text) {
         String trimmed = text.trim();
         if (trimmed.isEmpty() || trimmed.length() > TEXT_LIMIT) {
-            throw new IllegalArgumentException("a server address is like http://127.0.0.1:8101");
+            throw new IllegalArgumentException("expected a server address like http://127.0.0.1:8101");
         }
         String full = trimmed.contains("://") ? trimmed : "http://" + trimmed;
         URI uri;

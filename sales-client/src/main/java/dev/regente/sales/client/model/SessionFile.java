@@ -71,7 +71,7 @@ public final class SessionFile {
         }
         try {
             if (Files.size(file) > LIMIT_BYTES) {
-                throw new IOException("too long");
+                throw new IOException("it is too large: delete it and log in again");
             }
             JsonNode saved = json.readTree(Files.readAllBytes(file));
             List<NodeAddress> nodes = new ArrayList<>();
@@ -80,10 +80,10 @@ public final class SessionFile {
             }
             String token = saved.path("token").asText("");
             if (token.isEmpty()) {
-                throw new IOException("no token");
+                throw new IOException("it has no token: log in again");
             }
             if (nodes.isEmpty()) {
-                throw new IOException("no servers");
+                throw new IOException("it lists no servers: log in again");
             }
             Session session = new Session(
                     token, saved.path("name").asText(""), saved.path("role").asText(""));

@@ -36,7 +36,7 @@ public record Trust(SSLContext context) {
         try {
             return new Trust(SSLContext.getDefault());
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("this Java has no TLS", e);
+            throw new IllegalStateException("this Java runtime does not support TLS", e);
         }
     }
 
@@ -64,7 +64,7 @@ public record Trust(SSLContext context) {
             context.init(null, factory.getTrustManagers(), null);
             return new Trust(context);
         } catch (NoSuchFileException e) {
-            throw new IllegalArgumentException(file + " is not there", e);
+            throw new IllegalArgumentException(file + " does not exist", e);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {

@@ -209,7 +209,10 @@ public final class EntryClassifier {
                 throw voided();
             }
             if (!isNoOrZero(word)) {
-                throw new InvalidLine("bad-voided-word", "{} says neither yes nor no: was this sale voided?", written);
+                throw new InvalidLine(
+                        "bad-voided-word",
+                        "cannot tell from {} whether this sale was voided: write yes or no",
+                        written);
             }
         }
     }
@@ -241,7 +244,8 @@ public final class EntryClassifier {
     }
 
     static InvalidLine partlyRefunded(String value) {
-        return new InvalidLine(PARTIAL_REFUND, "part of this sale was paid back: write what is left", value);
+        return new InvalidLine(
+                PARTIAL_REFUND, "this sale was partly refunded: write the remaining amount instead", value);
     }
 
     private BigDecimal subtractRefund(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
@@ -318,7 +322,7 @@ public final class EntryClassifier {
             if (columns.hasInstalmentAmounts() && LATER_INSTALMENT.matcher(text).matches()) {
                 throw new InvalidLine(
                         "instalment",
-                        "{}: the amount is that of the whole sale, and counts for the first instalment",
+                        "{} is a later instalment: the full amount of the sale is counted at the first instalment",
                         text);
             }
             if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
@@ -338,6 +342,6 @@ public final class EntryClassifier {
     }
 
     private static InvalidLine unclearKind(String text) {
-        return new InvalidLine(UNCLEAR, "{}: is this a sale, a return, or neither?", text);
+        return new InvalidLine(UNCLEAR, "cannot tell from {} whether this line is a sale, a return, or neither", text);
     }
 }

@@ -137,14 +137,21 @@ public final class SaleParser {
         BigDecimal amount = remaining == null ? lineAmount(format) : remainingOrderAmount(remaining, format);
         String given = text(Field.ID);
         if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
-            throw new InvalidLine("bad-id", "{} is no id like a UUID", given);
+            throw new InvalidLine(
+                    "bad-id",
+                    "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
+                    given);
         }
         String original = text(Field.ORIGINAL);
         if (original.length() > ID_LIMIT) {
-            throw new InvalidLine("bad-id", "{} is no id like a UUID", original);
+            throw new InvalidLine(
+                    "bad-id",
+                    "{} is not a valid id: use up to 64 letters, digits, dots, hyphens or underscores",
+                    original);
         }
         if (!original.isEmpty() && amount.signum() > 0) {
-            throw new InvalidLine("no-return", "only a return, with an amount below zero, names an original sale");
+            throw new InvalidLine(
+                    "no-return", "the line refers to an original sale, but is not a return (its amount is positive)");
         }
         SaleDetails details = new SaleDetails(
                 amount.signum() < 0,
@@ -220,7 +227,7 @@ public final class SaleParser {
             written = options.store();
         }
         if (written.isEmpty()) {
-            throw new InvalidLine("bad-store", "no store");
+            throw new InvalidLine("bad-store", "the store is missing");
         }
         Optional<String> found = stores.apply(written);
         String name = found.isPresent() ? written : SafeText.of(written);
@@ -289,7 +296,7 @@ public final class SaleParser {
                             || !text(Field.PRODUCT).isEmpty();
             throw new InvalidLine(
                     isItem ? EntryClassifier.ZERO_AMOUNT : "bad-amount",
-                    "{} is no amount of a sale, which cannot be zero",
+                    "{} is not a valid amount: a sale cannot be zero",
                     written);
         }
         if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
@@ -301,9 +308,9 @@ public final class SaleParser {
             throw doubtful
                     ? new InvalidLine(
                             "unclear-amount",
-                            "{} is no amount that is clear: thousands, or three decimals? Write it like 1234.00",
+                            "{} is ambiguous: the separator could mark thousands or decimals. Write it like 1234.00",
                             written)
-                    : new InvalidLine("bad-amount", "{} is no amount like 199.90", written);
+                    : new InvalidLine("bad-amount", "{} is not an amount like 199.90", written);
         }
         String other = currencies.apply(text(Field.CURRENCY));
         currency = currency.isEmpty() ? other : currency;
@@ -317,7 +324,7 @@ public final class SaleParser {
     private static InvalidLine otherCurrency(String written) {
         return new InvalidLine(
                 "other-currency",
-                "{} is another currency: write the number alone, in that of the other sales",
+                "{} is in another currency: convert it to the shop's currency and write only the number",
                 written);
     }
 
@@ -331,7 +338,7 @@ public final class SaleParser {
         }
         LocalDate day = parseDate(written)
                 .flatMap(read -> read.in(format.order()))
-                .orElseThrow(() -> new InvalidLine("bad-date", "{} is no day that exists", written));
+                .orElseThrow(() -> new InvalidLine("bad-date", "{} is not a valid date", written));
         if (day.isAfter(latestDate)) {
             throw new InvalidLine("future-date", "the date " + day + " is in the future", written);
         }
@@ -345,7 +352,7 @@ public final class SaleParser {
         }
         if (written.isEmpty()) {
             if (catalog.needsSeller()) {
-                throw new InvalidLine("no-seller", "no seller");
+                throw new InvalidLine("no-seller", "the seller is missing");
             }
             return null;
         }
@@ -377,7 +384,7 @@ public final class SaleParser {
         String text = oneLine(field);
         if (text.length() > limit) {
             String name = field.name().toLowerCase(Locale.ROOT);
-            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit);
+            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit + " characters");
         }
         return text.isEmpty() ? null : text;
     }
