@@ -84,7 +84,7 @@ final class DemoServer implements AutoCloseable {
             try {
                 route(exchange);
             } catch (RuntimeException e) {
-                LOG.warn("the demonstration cannot answer {}: {}", exchange.getRequestURI(), e.toString());
+                LOG.warn("The demo failed to handle the request {}: {}", exchange.getRequestURI(), e.toString());
                 sendText(exchange, 500, "the request failed: " + e.getMessage());
             }
         }

@@ -39,7 +39,7 @@ final class KillScript {
     /** Thrown if an expected state is not reached in time. */
     static final class StateNotReached extends Exception {
         StateNotReached(String what) {
-            super(what + " was not seen within " + TIMEOUT.toSeconds() + " s");
+            super("timed out after " + TIMEOUT.toSeconds() + " s waiting for " + what);
         }
     }
 
@@ -68,7 +68,7 @@ final class KillScript {
                 round++) {
             // If a node were still starting, the next kill would leave no majority, and the demo would measure that
             // outage instead of a failover.
-            awaitState("all nodes following the principal", seen -> seen.allFollow(principal));
+            awaitState("all nodes to follow the principal", seen -> seen.allFollow(principal));
             watch.pollFor(pace.calm());
             runRound(round % 2 == 1);
         }
@@ -84,7 +84,7 @@ final class KillScript {
         start(principal);
         if (killBoth) {
             awaitState(
-                    "the principal following the temporary coordinator, or leading",
+                    "the restarted principal to rejoin the cluster",
                     seen -> seen.views().containsKey(principal)
                             && seen.views().get(principal).leader() != 0);
             int coordinator = watch.coordinator().orElse(temporary);

@@ -263,7 +263,7 @@ class WalkThroughIT {
                         "Ano de nascimento:",
                         "1) VENDEDOR",
                         "2) GERENTE",
-                        "As duas não são iguais",
+                        "As senhas não conferem",
                         "Usuario cadastrado com sucesso: Rita",
                         "Bem-vindo(a), Rita!",
                         "Registrar venda");
@@ -298,7 +298,10 @@ class WalkThroughIT {
         assertThat(killed.get()).isPositive();
         assertThat(shown)
                 .containsSubsequence(
-                        "Confirma? (s/n)", "Nada do que você digitou se perde", "Resolvido por", "Venda cadastrada");
+                        "Confirma? (s/n)",
+                        "Nada do que você digitou se perde",
+                        "Pedido concluído por",
+                        "Venda cadastrada");
         assertThat(totalOfJoao().path("count").asLong()).isEqualTo(before + 1);
     }
 

@@ -119,9 +119,9 @@ class TextsTest {
                 .contains("Empate", "Ana: R$ 560,00 (2 vendas)", "Rui: R$ 560,00 (1 venda)")
                 .doesNotContain("Classificação");
         assertThat(view.report(ReportQuery.Kind.BEST_STORE, json.readTree("{\"winners\":[],\"ranking\":[]}")))
-                .isEqualTo("Não há venda aqui.");
+                .isEqualTo("Nenhuma venda encontrada.");
         assertThat(view.report(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":0,\"total\":\"0.00\"}")))
-                .isEqualTo("Não há venda aqui.");
+                .isEqualTo("Nenhuma venda encontrada.");
         assertThat(view.report(ReportQuery.Kind.CHAIN, json.readTree("{\"count\":9,\"total\":\"1670.00\"}")))
                 .isEqualTo("9 vendas, total R$ 1.670,00");
     }

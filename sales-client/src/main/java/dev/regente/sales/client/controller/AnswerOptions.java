@@ -37,10 +37,10 @@ final class AnswerOptions {
     @Option(
             names = "--once-per",
             paramLabel = "COLUMN",
-            description = "An amount that repeats under one order number of this column counts once.")
+            description = "COLUMN has order numbers; count an amount that repeats within an order only once.")
     private String oncePer;
 
-    @Option(names = "--each-line", description = "An amount that repeats under one order number counts on each line.")
+    @Option(names = "--each-line", description = "Count the amount of every line, even if it repeats within an order.")
     private boolean eachLine;
 
     @Option(

@@ -52,16 +52,16 @@ public final class ImportCommand extends SalesAction.Change {
     @Parameters(paramLabel = "FILE", description = "The CSV or .xlsx file to import.")
     private Path file;
 
-    @Option(names = "--dry-run", description = "Only show what the file holds; nothing is recorded.")
+    @Option(names = "--dry-run", description = "Only show a summary of the file; nothing is recorded.")
     private boolean dryRun;
 
-    @Option(names = "--skip-bad", description = "Leave bad lines out and record the others.")
+    @Option(names = "--skip-bad", description = "Skip invalid lines and record the others.")
     private boolean skipBad;
 
     @Option(
             names = "--rejects",
             paramLabel = "FILE",
-            description = "With --skip-bad: write the bad lines there, to be fixed and imported separately.")
+            description = "With --skip-bad: write the invalid lines to this file, to be fixed and imported separately.")
     private Path rejects;
 
     @ArgGroup
@@ -103,7 +103,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--sheet",
             paramLabel = "NAME",
-            description = "The sheet of a workbook, by name or number; else the first.")
+            description = "The sheet of a workbook, by name or number (default: the first).")
     private String sheet;
 
     @Option(
@@ -112,14 +112,14 @@ public final class ImportCommand extends SalesAction.Change {
             description = "The encoding of text, such as IBM850; otherwise detected.")
     private Charset encoding;
 
-    @Option(names = "--store", paramLabel = "ID", description = "The store of lines that name none.")
+    @Option(names = "--store", paramLabel = "ID", description = "The store for lines that do not name one.")
     private String store;
 
     @Option(
             names = "--seller",
             paramLabel = "CPF",
             converter = Converters.Cpf.class,
-            description = "The seller of lines that name none (managers).")
+            description = "The seller for lines that do not name one (managers only).")
     private String seller;
 
     @Option(

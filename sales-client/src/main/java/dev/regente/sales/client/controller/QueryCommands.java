@@ -125,7 +125,7 @@ public final class QueryCommands {
         @Mixin
         private Filter filter;
 
-        @Option(names = "--limit", paramLabel = "N", description = "How many, 1 to 500 (default: 50).")
+        @Option(names = "--limit", paramLabel = "N", description = "How many entries to show, 1 to 500 (default: 50).")
         private int limit = 50;
 
         @Option(
@@ -144,7 +144,7 @@ public final class QueryCommands {
     /** Lists who did what, the latest first. */
     @Command(name = "audit", description = "Show the audit trail (managers only).")
     public static final class Audit extends SalesAction {
-        @Option(names = "--limit", paramLabel = "N", description = "How many, 1 to 500 (default: 50).")
+        @Option(names = "--limit", paramLabel = "N", description = "How many entries to show, 1 to 500 (default: 50).")
         private int limit = 50;
 
         @Override

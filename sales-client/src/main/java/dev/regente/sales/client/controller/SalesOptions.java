@@ -71,7 +71,7 @@ public final class SalesOptions {
     @Option(
             names = "--insecure",
             scope = ScopeType.INHERIT,
-            description = "Allow http:// to other machines, where passwords and sessions can be read on the way.")
+            description = "Allow http:// to other machines, although others could then read passwords and sessions.")
     private boolean insecure;
 
     @Option(
@@ -80,7 +80,7 @@ public final class SalesOptions {
             paramLabel = "FILE",
             converter = Converters.Authority.class,
             defaultValue = "${env:REGENTE_CA}",
-            description = "The certificates of the authorities that the servers' certificates come from, in PEM, for"
+            description = "A PEM file with the CA certificates to trust for"
                     + " https://. Default: $REGENTE_CA, else those that Java trusts.")
     private Trust trust;
 

@@ -31,13 +31,13 @@ public final class SellCommand extends SalesAction.Change {
     @Option(names = "--payment", paramLabel = "TEXT", description = "How it was paid, for example pix.")
     private String payment;
 
-    @Option(names = "--customer", paramLabel = "TEXT", description = "Who bought.")
+    @Option(names = "--customer", paramLabel = "TEXT", description = "The name of the customer.")
     private String customer;
 
-    @Option(names = "--returned", description = "Goods came back, and the amount was paid out.")
+    @Option(names = "--returned", description = "Record a return: the amount was refunded to the customer.")
     private boolean returned;
 
-    @Option(names = "--original", paramLabel = "ID", description = "With --returned: the sale whose goods came back.")
+    @Option(names = "--original", paramLabel = "ID", description = "With --returned: the id of the original sale.")
     private String original;
 
     @Option(

@@ -179,7 +179,7 @@ public final class EventStream implements AutoCloseable {
                 return null;
             }
             if (line.length() >= LINE_LIMIT) {
-                throw new IOException("an event longer than " + LINE_LIMIT + " characters");
+                throw new IOException("the server sent an event longer than " + LINE_LIMIT + " characters");
             }
             line.append((char) next);
         }

@@ -175,8 +175,8 @@ public final class SaleParser {
         if (line.fault() != null) {
             String detail =
                     switch (line.fault()) {
-                        case "line-too-long" -> "longer than 2000 characters";
-                        case "line-quotes" -> "text after a closing quote";
+                        case "line-too-long" -> "the line is longer than 2000 characters";
+                        case "line-quotes" -> "a field has text after a closing quote";
                         case "line-cut" -> "the file ends in the middle of this line";
                         default -> "a quote is not closed";
                     };
@@ -332,7 +332,7 @@ public final class SaleParser {
         String written = text(Field.DATE);
         if (written.isEmpty()) {
             if (dateAbove == null && format.hasDates()) {
-                throw new InvalidLine("no-date", "no date, though other lines have one");
+                throw new InvalidLine("no-date", "this line has no date, though other lines have one");
             }
             return dateAbove == null ? null : dateAbove.toString();
         }
