@@ -70,7 +70,7 @@ final class AutoDemo {
                         String.format(Locale.ROOT, "%6.1f s  %s", (System.nanoTime() - start) / 1e9, line)));
         sellDuring(script, manager.stores(), problems);
 
-        // after an aborted script a node may be down; it, too, must have every sale
+        // If the script was aborted, a node may still be down. Restart it, because every node is checked.
         for (int id : nodes.ids()) {
             if (!nodes.isRunning(id)) {
                 nodes.start(id);

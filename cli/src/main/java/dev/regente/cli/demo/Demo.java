@@ -74,7 +74,11 @@ public final class Demo {
         int run(Nodes nodes) throws IOException, InterruptedException, SalesException;
     }
 
-    /** @param withControlServer whether to start a {@link DemoServer} for the cluster page */
+    /**
+     * Starts the servers, runs the demonstration and stops the servers. Returns the exit status.
+     *
+     * @param withControlServer whether to start a {@link DemoServer} for the cluster page
+     */
     private int withServers(boolean withControlServer, Demonstration demonstration)
             throws IOException, InterruptedException {
         List<Integer> ports;
@@ -87,7 +91,7 @@ public final class Demo {
         Path directory = Files.createTempDirectory("regente-demo");
         ServerNodes nodes = new ServerNodes(directory, ports, serverOptions);
         Optional<DemoServer> server = withControlServer ? Optional.of(startServer(nodes, directory)) : Optional.empty();
-        // for Ctrl-C, which may come at any point
+        // The hook stops the servers after Ctrl-C, which may come at any point.
         Thread cleanup = new Thread(() -> {
             shuttingDown = true;
             nodes.processes().close();
@@ -144,7 +148,7 @@ public final class Demo {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            return; // the hook is running: the program is being ended
+            return; // the JVM is already shutting down and runs the hook
         }
     }
 

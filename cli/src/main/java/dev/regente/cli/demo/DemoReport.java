@@ -12,6 +12,7 @@ import java.util.stream.Stream;
  * The result of a demonstration: its events, and whether all checks passed. The components are the fields of the JSON
  * report; times are in milliseconds, null if unknown.
  *
+ * @param held whether all checks passed
  * @param calmGapMillis the baseline for comparison: the median, over two-second periods without failures, of the
  *     longest gap between acknowledgements
  * @param coordinators all coordinators that were observed, in order

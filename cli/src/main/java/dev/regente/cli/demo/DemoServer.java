@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * replays elections, and kills and starts nodes.
  *
  * <pre>
- * GET  sales             the figures of the steady client
+ * GET  sales             the sale counts of the {@link SteadyClient}
  * POST sales?sells=true  starts or stops its sales
  * POST kill?node=3       kills a node with SIGKILL, which no process can do to itself
  * POST start?node=3      starts a killed node, even if no other node is running
@@ -96,7 +96,7 @@ final class DemoServer implements AutoCloseable {
         switch (exchange.getRequestMethod() + " " + path) {
             case "GET sales" -> sendFigures(exchange);
             case "POST sales" -> {
-                client.sell(query.equals("sells=true"));
+                client.setSelling(query.equals("sells=true"));
                 sendFigures(exchange);
             }
             case "POST kill", "POST start" -> killOrStart(exchange, path, query);

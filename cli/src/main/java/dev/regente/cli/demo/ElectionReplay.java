@@ -23,7 +23,7 @@ record ElectionReplay(NodeTraces traces) {
     /** The maximum duration of an election to show. A longer one is cut off at the start. */
     private static final long CAMPAIGN_MILLIS = 1_000;
 
-    /** The time after an election by which all nodes have written their traces. */
+    /** The delay after an election by which all nodes have written their traces. */
     private static final long WRITTEN_MILLIS = 150;
 
     /** Messages that nodes send continuously. */
@@ -38,7 +38,7 @@ record ElectionReplay(NodeTraces traces) {
 
     /** Returns the election that issued this token, as a page; empty if it is no longer in the traces. */
     Optional<String> page(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.around(electedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
+        Optional<TraceFile> trace = traces.mergeAround(electedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
         if (trace.isEmpty()) {
             return Optional.empty();
         }
@@ -55,7 +55,7 @@ record ElectionReplay(NodeTraces traces) {
      * start when the first node lost its leader.
      */
     List<Message> messages(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.around(electedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
+        Optional<TraceFile> trace = traces.mergeAround(electedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
         Map<Long, JsonNode> sendingEvents = new HashMap<>(); // never iterated: its order is undefined
         List<Message> found = new ArrayList<>();
         double leaderless = 0;

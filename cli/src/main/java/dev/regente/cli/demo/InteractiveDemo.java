@@ -37,7 +37,10 @@ final class InteractiveDemo {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** Runs until the user quits or the input ends. Ctrl-C in any menu also ends it, because the servers get that signal too. */
+    /**
+     * Runs until the user quits or the input ends. Ctrl-C in any menu also ends it, because the servers get that signal
+     * too.
+     */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         watch.await(
@@ -47,7 +50,7 @@ final class InteractiveDemo {
         }
         SampleUsers.logInManager(nodes, watch);
         terminal.show(describeCoordinator(watch));
-        // "kill" takes the leader, and the node with the lowest rank is the last to lead
+        // Link to the node with the lowest id: it is the least likely to lead, and so to be killed.
         terminal.show(text("pages", nodes.address(nodes.ids().get(0))));
         boolean stay = true;
         while (stay && !terminal.wasInterrupted()) {

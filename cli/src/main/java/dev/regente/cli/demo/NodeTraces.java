@@ -29,10 +29,10 @@ record NodeTraces(List<Path> traces) {
     private static final int MAX_EVENTS = 20_000;
 
     /**
-     * Merges the traces around an event: from some time before it until some time after it. Blocks until then; empty if
-     * the event is not, or no longer, in a trace.
+     * Returns the merged traces of the period around the first event that contains the text. Blocks until that period
+     * has ended. Returns empty if no trace contains the event.
      */
-    Optional<TraceFile> around(String text, long beforeMillis, long afterMillis)
+    Optional<TraceFile> mergeAround(String text, long beforeMillis, long afterMillis)
             throws IOException, InterruptedException {
         long moment = firstTime(text);
         if (moment < 0) {
@@ -66,7 +66,10 @@ record NodeTraces(List<Path> traces) {
         return found[0];
     }
 
-    /** Reads the trace of a node with its rotated files, the oldest first. Each line comes with its time on the wall clock. */
+    /**
+     * Reads the trace of a node with its rotated files, the oldest first. Each line comes with its time on the wall
+     * clock.
+     */
     private static void read(Path trace, ObjLongConsumer<String> reader) throws IOException {
         List<Path> files = Stream.of(".2", ".1", "")
                 .map(end -> trace.resolveSibling(trace.getFileName() + end))

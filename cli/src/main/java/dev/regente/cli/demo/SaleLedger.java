@@ -9,7 +9,7 @@ final class SaleLedger {
     /**
      * An acknowledged sale.
      *
-     * @param repeated whether only a repeated request was answered
+     * @param repeated whether the sale was acknowledged only after a retry
      * @param node the address of the node that answered
      */
     record Acknowledged(

@@ -25,7 +25,9 @@ final class ServerNodes implements Nodes {
     private final SalesCluster servers;
     private final ProcessCluster processes;
 
-    /** Starts no node yet. Data and logs go to this directory; the ports are those of {@link #ports}. */
+    /**
+     * Prepares the nodes without starting them. Data and logs go to the directory; see {@link #ports} for the ports.
+     */
     ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
         servers = new SalesCluster(directory, ports.size() / 2, ports).arguments(id -> options);
         processes = servers.processes().listener(this::restartOnRequest);
@@ -63,7 +65,7 @@ final class ServerNodes implements Nodes {
             try {
                 start(Integer.parseInt(request.group(1)));
             } catch (IOException e) {
-                return; // the nodes are closed
+                return; // the demo is shutting down
             }
         }
     }

@@ -34,6 +34,7 @@ final class SteadyClient implements AutoCloseable {
      *
      * @param acknowledged the number of acknowledged sales
      * @param count the result of the last check; null before the first one
+     * @param sells whether the client is selling now
      * @param waits how long the first answer of each new coordinator took, the oldest first
      */
     record Figures(boolean sells, long acknowledged, Count count, List<Wait> waits) {}
@@ -73,7 +74,7 @@ final class SteadyClient implements AutoCloseable {
     }
 
     /** Starts or stops selling. */
-    synchronized void sell(boolean enabled) {
+    synchronized void setSelling(boolean enabled) {
         selling = enabled;
         notifyAll();
     }

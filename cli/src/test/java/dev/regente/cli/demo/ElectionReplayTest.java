@@ -89,7 +89,7 @@ class ElectionReplayTest {
         assertThat(replay.page(2)).hasValueSatisfying(page -> assertThat(page).contains("sales: token 2"));
 
         List<ObjectNode> events =
-                traces.around("Elected[token=2]", 100, 100).orElseThrow().events();
+                traces.mergeAround("Elected[token=2]", 100, 100).orElseThrow().events();
         assertThat(events).extracting(event -> event.path("node").asInt()).containsExactly(2, 1, 2, 1, 2);
         assertThat(events.get(1).path("role").asText()).isEqualTo("follower");
         assertThat(events.get(1).path("leader").asInt()).isEqualTo(3);

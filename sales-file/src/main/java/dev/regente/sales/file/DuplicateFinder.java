@@ -48,7 +48,10 @@ public final class DuplicateFinder {
      */
     private int[] similar;
 
-    /** Whether the servers have any sale of these stores and days. Until then, the lists of hashes are neither complete nor sorted. */
+    /**
+     * Whether the servers have any sale of these stores and days. Until then, the lists of hashes are neither complete
+     * nor sorted.
+     */
     private boolean serverHasSales;
 
     /** Whether this file was imported before. */
@@ -83,7 +86,9 @@ public final class DuplicateFinder {
         return content(day, row.store(), row.seller(), row.amount());
     }
 
-    /** Returns the text by which sales are compared. The seller is left out for sellers, who see only their own sales. */
+    /**
+     * Returns the text by which sales are compared. The seller is left out for sellers, who see only their own sales.
+     */
     private String content(String day, String store, String seller, String amount) {
         return day + '\n' + store + '\n' + (manager ? Objects.requireNonNullElse(seller, "") : "") + '\n' + amount;
     }
@@ -161,14 +166,17 @@ public final class DuplicateFinder {
         }
     }
 
-    /** Returns the id of the import: a new one if sales were voided, because those that are recorded again belong to a new import. */
+    /**
+     * Returns the id of the import: a new one if sales were voided, because those that are recorded again belong to a
+     * new import.
+     */
     public UUID importId(SalesFile file) {
         return voidedCount > 0 ? UUID.randomUUID() : file.id();
     }
 
     /**
-     * Returns the sale to record for a line, or nothing if it is there already. Each recorded sale matches only one line, so call this once
-     * for each line, in order.
+     * Returns the sale to record for a line, or nothing if it is there already. Each recorded sale matches only one
+     * line, so call this once for each line, in order.
      *
      * @param includeSimilar whether to record sales that look like others
      */

@@ -37,7 +37,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates and amounts.
+ * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates
+ * and amounts.
  *
  * @param <E> thrown by the visitor to stop reading
  */

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
-/** Summarizes a file before its sales are recorded: sales by store, invalid lines, and the data that {@link DuplicateFinder} needs. */
+/**
+ * Summarizes a file before its sales are recorded: sales by store, invalid lines, and the data that
+ * {@link DuplicateFinder} needs.
+ */
 public final class FileSummary implements SaleVisitor<RuntimeException> {
     /** The maximum number of bad lines to keep; the others are only counted. */
     private static final int MAX_BAD_LINES = 10_000;

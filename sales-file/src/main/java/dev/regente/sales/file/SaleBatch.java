@@ -16,8 +16,8 @@ public record SaleBatch(List<SaleRow> rows) {
     public static final int SIZE = 500;
 
     /**
-     * Returns an id that depends on the content of the batch: a repeated batch has the same id, a changed one has a new id. Only for a new
-     * id does the server report sales that are recorded with other content.
+     * Returns an id that depends on the content of the batch: a repeated batch has the same id, a changed one has a new
+     * id. This matters because the server checks for conflicting sales only in a batch with a new id.
      */
     public UUID id() {
         StringBuilder content = new StringBuilder();

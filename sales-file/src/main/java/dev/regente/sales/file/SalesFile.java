@@ -31,13 +31,15 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A file of sales as shops, tills, web shops and spreadsheets save it: separated text or an Excel workbook. One line has the headings;
- * there may be titles above it and totals below the sales. The file is read line by line, twice: {@link #check} detects the formats of
- * dates and amounts, {@link #read} returns the sales with their ids. Not thread-safe.
+ * A file of sales as shops, tills, web shops and spreadsheets save it: separated text or an Excel workbook. One line
+ * has the headings; there may be titles above it and totals below the sales. The file is read line by line, twice:
+ * {@link #check} detects the formats of dates and amounts, {@link #read} returns the sales with their ids. Not
+ * thread-safe.
  *
- * <p>A sale without an id gets one that is generated from the digest of all lines and its position among them. Importing the same file
- * again gives the same ids, so that an interrupted import can simply be repeated. Changes that a spreadsheet makes when it saves the file
- * again (line breaks, quotes, a byte-order mark, the format of a date or an amount) do not change the ids.
+ * <p>A sale without an id gets one that is generated from the digest of all lines and its position among them.
+ * Importing the same file again gives the same ids, so that an interrupted import can simply be repeated. Changes that
+ * a spreadsheet makes when it saves the file again (line breaks, quotes, a byte-order mark, the format of a date or an
+ * amount) do not change the ids.
  */
 public final class SalesFile {
     /** The reason of an {@link UnusableFile} that the user can resolve with {@link ImportOptions#order}. */
@@ -49,7 +51,7 @@ public final class SalesFile {
      */
     public static final String IDS_REPEATED = "file-ids-repeated";
 
-    /** The reason of an {@link UnusableFile} whose ids belong to sales of another file. They may be the same sales or others. */
+    /** The reason of an {@link UnusableFile} whose ids are already used by recorded sales from another source. */
     public static final String IDS_USED = "file-ids-used";
 
     /**
@@ -195,7 +197,7 @@ public final class SalesFile {
                     sample.debitMarkers(),
                     format.orders());
         } catch (UnusableFile e) {
-            return format; // the whole file decides
+            return format; // the sample is inconclusive; the full pass decides
         }
     }
 
@@ -299,7 +301,7 @@ public final class SalesFile {
     /**
      * Reads the file in the formats that {@link #check} detected.
      *
-     * @throws UnusableFile before before the first line, if a question must be answered first
+     * @throws UnusableFile if a question must be answered first; no line has been read then
      */
     public <E extends Exception> void read(SaleVisitor<E> visitor) throws IOException, E {
         requireAnswers();

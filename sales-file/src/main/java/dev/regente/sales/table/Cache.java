@@ -4,7 +4,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Caches the results of a function for a few thousand texts, because the cells of a column are often equal. Not thread-safe. */
+/**
+ * Caches the results of a function for a few thousand texts, because the cells of a column are often equal. Not
+ * thread-safe.
+ */
 public final class Cache<V> implements Function<String, V> {
     private static final int MAX_ENTRIES = 4_000;
     private static final int MAX_KEY_LENGTH = 300;

@@ -46,7 +46,7 @@ public final class Columns {
     private final boolean instalmentAmounts;
     private final boolean amountsInCents;
     private final boolean mayHaveOrderTotals;
-    /** The column by which the amounts are multiplied; -1 if they are no unit prices. */
+    /** The column by which the amounts are multiplied; -1 unless the amounts are unit prices. */
     private final int quantityColumn;
 
     private final boolean[] partsOfId;
@@ -340,7 +340,9 @@ public final class Columns {
                 && (zone.group(3) == null || zone.group(3).matches("0+"));
     }
 
-    /** Returns the amount of a line; empty if there is none that is clear. The heading may say that it is in cents. */
+    /**
+     * Returns the amount of a line; empty if it is missing or ambiguous. Converts from cents if the heading says so.
+     */
     public Optional<BigDecimal> amount(List<String> cells, Money.Decimals decimals) {
         String written = text(Field.AMOUNT, cells);
         boolean endsWithLetter = !written.isEmpty()
@@ -449,8 +451,9 @@ public final class Columns {
     }
 
     /**
-     * Returns the text that the released versions use for generated ids. In files with the primary headings for store and amount, the first
-     * release ignored alternative headings.
+     * Returns the text of a field for generating a sale's id. To keep ids stable, it is empty for columns that earlier
+     * releases did not recognize. In files with the primary headings for store and amount, the first release ignored
+     * all alternative headings.
      */
     public String textForId(Field field, List<String> cells) {
         boolean primaryHeadings = ranks.get(Field.STORE) == 0 && ranks.get(Field.AMOUNT) == 0;

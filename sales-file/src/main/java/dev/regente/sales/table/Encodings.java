@@ -28,7 +28,10 @@ final class Encodings {
 
     private Encodings() {}
 
-    /** Detects UTF-16 by its byte-order mark or zeros. Any other text is UTF-8 if the whole file is valid UTF-8, else Windows-1252. */
+    /**
+     * Detects UTF-16 by its byte-order mark or zeros. Any other text is UTF-8 if the whole file is valid UTF-8, else
+     * Windows-1252.
+     */
     static Charset detect(FileContent content, byte[] start) throws IOException {
         int first = start[0] & 0xFF;
         int second = start.length > 1 ? start[1] & 0xFF : 1;

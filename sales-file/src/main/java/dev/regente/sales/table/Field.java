@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** The roles that a column of a table of sales can have, and the headings for each. Headings are normalized: lower case, no accents. */
+/**
+ * The roles that a column of a table of sales can have, and the headings for each. Headings are normalized: lower case,
+ * no accents.
+ */
 public enum Field {
     ID("id", "id da venda, sale id"),
     STORE("store, loja", """
@@ -95,7 +98,10 @@ public enum Field {
     private final Set<String> names;
     /** Used only if no column has one of {@link #names}. */
     private final Set<String> alternativeNames;
-    /** Used only if no column has one of the other names. Release 0.2 ignored such columns, so generated ids ignore them, too. */
+    /**
+     * Used only if no column has one of the other names. Release 0.2 ignored such columns, so generated ids ignore
+     * them, too.
+     */
     private final Pattern headingPattern;
 
     private final Set<String> joinedNames;

@@ -31,7 +31,7 @@ public final class Headings {
     static final String TILL = "(\\w+ d[aeo] )?(caixa|caja|till|register|pdv|tpv|pos|terminal|kasse)( id| number)?";
     static final Set<String> PRICES = Set.of("preco", "price", "preis");
 
-    /** Headings of sums that may or may not be part of the amount. */
+    /** Headings of other monetary columns, such as fees, taxes and discounts, which the amount may include. */
     public static final Pattern OTHER_SUM = Pattern.compile(
             ".*\\b(taxas?|tarifas?|fees?|tips?|gorjetas?|tax|taxes|vat|iva|"
                     + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
@@ -56,7 +56,10 @@ public final class Headings {
 
     private Headings() {}
 
-    /** Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are {@code valor}. */
+    /**
+     * Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are
+     * {@code valor}.
+     */
     public static String normalize(String name) {
         String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
         return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
@@ -67,7 +70,10 @@ public final class Headings {
         return ITEM_WORD.matcher(name).matches();
     }
 
-    /** Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}; -1 if there is none. */
+    /**
+     * Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}; -1 if
+     * there is none.
+     */
     public static int findQuantityColumn(List<String> names) {
         return IntStream.range(0, names.size())
                 .boxed()

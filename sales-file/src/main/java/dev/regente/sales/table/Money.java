@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses amounts as people, tills and spreadsheets write them: with or without currency and grouping, negative in any usual form. */
+/**
+ * Parses amounts as people, tills and spreadsheets write them: with or without currency and grouping, negative in any
+ * usual form.
+ */
 public final class Money {
     /** The decimal separator, as far as the file shows it. */
     public enum Decimals {
@@ -42,8 +45,8 @@ public final class Money {
     private Money() {}
 
     /**
-     * Parses an amount and returns it with two decimals; empty for any other text. {@code 1.234} has different values in Brazil and in the
-     * United States: it is accepted only if the decimal separator of the file is known.
+     * Parses an amount and returns it with two decimals; empty for any other text. {@code 1.234} has different values
+     * in Brazil and in the United States: it is accepted only if the decimal separator of the file is known.
      */
     public static Optional<BigDecimal> parse(String written, Decimals decimals) {
         long simple = simpleCents(written);
@@ -69,7 +72,10 @@ public final class Money {
                 : parseDigits(parts.group(3), decimals).map(value -> minuses == 1 ? value.negate() : value);
     }
 
-    /** Parses a number of pieces, or a weight with three decimals. Returns empty if it is unclear whether those are thousands. */
+    /**
+     * Parses a number of pieces, or a weight with three decimals. Returns empty if it is unclear whether those are
+     * thousands.
+     */
     public static Optional<BigDecimal> quantity(String written, Decimals decimals) {
         char separator = decimals == Decimals.COMMA ? ',' : '.';
         boolean isWeight = written.matches("-?0[.,]\\d{3}")
@@ -106,8 +112,8 @@ public final class Money {
     }
 
     /**
-     * Converts an amount that a user typed to the format of the servers: {@code R$ 1.234,50} gives {@code 1234,50}. Empty if it is not an
-     * amount above zero, and for the ambiguous {@code 1.234}.
+     * Converts an amount that a user typed to the format of the servers: {@code R$ 1.234,50} gives {@code 1234,50}.
+     * Empty if it is not an amount above zero, and for the ambiguous {@code 1.234}.
      */
     public static Optional<String> parseTyped(String written) {
         return parse(written, Decimals.UNKNOWN)

@@ -57,7 +57,10 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern WEEKDAY_AROUND =
             Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
 
-    /** The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays as written. */
+    /**
+     * The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays
+     * as written.
+     */
     private static final Pattern TIME = Pattern.compile(
             "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
                     + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
@@ -78,7 +81,9 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             Pattern.compile("([a-z]{3,10})[\\s./-]+(\\d{1,2})(?:st|nd|rd|th)?" + SEPARATOR + "(\\d{4}|\\d{2})");
     private static final Pattern NAMED_LAST = Pattern.compile("(\\d{4})[-/ ]([a-z]{3,10})[-/ ](\\d{1,2})");
 
-    /** Parses a date. Returns empty for any other text, for dates that do not exist, and for a date without its year. */
+    /**
+     * Parses a date. Returns empty for any other text, for dates that do not exist, and for a date without its year.
+     */
     public static Optional<ParsedDate> parse(String written) {
         return parse(written, ZoneId.systemDefault());
     }
@@ -176,7 +181,9 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                         < 10;
     }
 
-    /** Converts a time in UTC to the local date. Midnight is not converted, because it stands for a date without a time. */
+    /**
+     * Converts a time in UTC to the local date. Midnight is not converted, because it stands for a date without a time.
+     */
     private ParsedDate fromUtc(Matcher time, ZoneId zone) {
         LocalTime hour;
         try {

@@ -30,10 +30,10 @@ final class SheetTable implements Table {
     /** Cells further to the right are ignored: a sheet may have thousands of empty ones in each row. */
     private static final int MAX_COLUMNS = 300;
 
-    /** Spreadsheets keep 15 digits; all further ones come from the binary fraction. */
+    /** Spreadsheets keep 15 significant digits; any further digits are floating-point noise. */
     private static final MathContext PRECISION = new MathContext(15, RoundingMode.HALF_UP);
 
-    private static final Pattern NO_FORMAT = Pattern.compile("\"[^\"]*+\"|\\[[^\\[\\]]*+]|\\\\.|_.|\\*.");
+    private static final Pattern FORMAT_LITERALS = Pattern.compile("\"[^\"]*+\"|\\[[^\\[\\]]*+]|\\\\.|_.|\\*.");
     private static final Pattern TWO_DECIMALS = Pattern.compile("0[.]00(?![0#?])");
 
     /** The maximum number of characters in a row: enough for Excel's longest cell plus the other cells of a sale. */
@@ -152,7 +152,7 @@ final class SheetTable implements Table {
                 Limits.check("row", length, MAX_ROW_LENGTH);
                 cells.add(TextTable.clean(text));
             }
-            // many cells can share one long text
+            // Many cells can share one long text, so the size of the file does not limit this total.
             characters += length;
             Limits.check("unpacked", characters, limits.unpackedBytes());
             return new Line(number, cells, String.join(";", cells), null);
@@ -196,7 +196,7 @@ final class SheetTable implements Table {
     }
 
     private static boolean showsDate(String format) {
-        String codes = NO_FORMAT.matcher(format).replaceAll("").toLowerCase(Locale.ROOT);
+        String codes = FORMAT_LITERALS.matcher(format).replaceAll("").toLowerCase(Locale.ROOT);
         return !format.equalsIgnoreCase("General") && (codes.contains("d") || codes.contains("y"));
     }
 

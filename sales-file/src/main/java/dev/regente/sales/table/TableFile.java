@@ -16,7 +16,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A file with a table. The constructor detects its format and finds the headings; then the table can be opened any number of times. */
+/**
+ * A file with a table. The constructor detects its format and finds the headings; then the table can be opened any
+ * number of times.
+ */
 public final class TableFile {
     private static final char[] SEPARATORS = {';', '\t', ',', '|'};
     private static final int MAX_HEADER_LINES = 50;
@@ -50,9 +53,9 @@ public final class TableFile {
      * @param requiredFields the columns that the table must have
      * @param sheet the sheet of a workbook, by name or number; null for the first
      * @param charset the encoding of text; null to detect it
-     * @param renamed other names for some headings, which decide what their columns mean
-     * @param answers what the user says about the columns
-     * @throws UnusableFile if the file has no such table; the message says what it has
+     * @param renamed replacement headings by original heading; they determine the roles of their columns
+     * @param answers the user's answers about the columns
+     * @throws UnusableFile if the file has no table with the required columns
      */
     public TableFile(
             FileContent content,
@@ -135,7 +138,7 @@ public final class TableFile {
         throw missingHeaderError(closest);
     }
 
-    /** Searches for the headings. Without success, returns the line that was most likely meant as headings. */
+    /** Searches for the headings and stores them. If there are none, returns the line that resembles them most. */
     private Optional<List<String>> findHeader(Table opened) throws IOException {
         List<String> closest = null;
         Table.Line header = null;
@@ -315,7 +318,7 @@ public final class TableFile {
                         columns == null ? "" : headerText);
     }
 
-    /** Returns the names of the sheets; none if this is no workbook. */
+    /** Returns the names of the sheets; empty unless the file is a workbook. */
     public List<String> sheets() {
         return sheets;
     }

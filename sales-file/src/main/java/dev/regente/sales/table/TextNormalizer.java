@@ -17,8 +17,8 @@ public final class TextNormalizer {
     private TextNormalizer() {}
 
     /**
-     * Returns the beginning of a text in lower case, without accents, and with compatible characters (such as full-width letters)
-     * replaced.
+     * Returns the beginning of a text in lower case, without accents, and with compatible characters (such as
+     * full-width letters) replaced.
      */
     public static String normalize(String text) {
         String start = truncate(text);

@@ -163,7 +163,7 @@ final class TextTable implements Table {
         return c <= ' ' || Character.isSpaceChar(c) || c == '\uFEFF' || c == '\u200B';
     }
 
-    /** Returns the next line of text, with any kind of line break; only the beginning of a line that is far too long. */
+    /** Returns the next line, or null at the end. Accepts any line break, and truncates a line that is far too long. */
     private String readLine() throws IOException {
         if (!pushedBack.isEmpty()) {
             return pushedBack.removeFirst();

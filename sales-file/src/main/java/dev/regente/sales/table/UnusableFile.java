@@ -38,7 +38,7 @@ public final class UnusableFile extends IOException {
         return this;
     }
 
-    /** Returns the headings of the file, if a user can solve this by saying what a column means. */
+    /** Returns the headings of the file; empty unless the user can solve the problem by assigning roles to columns. */
     public List<String> headings() {
         return headings;
     }

@@ -20,8 +20,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * The XML parts of a workbook, read in bounded memory and time. It uses the same ZIP and XML parsers as the library that reads the cells,
- * so both see the same content. Not thread-safe.
+ * The XML parts of a workbook, read in bounded memory and time. It uses the same ZIP and XML parsers as the library
+ * that reads the cells, so both see the same content. Not thread-safe.
  */
 final class WorkbookArchive implements Closeable {
     private static final int MAX_DIRECTORY_BYTES = 1 << 20;

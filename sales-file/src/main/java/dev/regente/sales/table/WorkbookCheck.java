@@ -8,8 +8,8 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Checks the parts of a workbook before the library reads them. The library trusts every number in a workbook: a cell in column ZZZZZZ,
- * or one that names shared string two billion, makes it fill the heap. Not thread-safe.
+ * Checks the parts of a workbook before the library reads them. The library trusts every number in a workbook: a cell
+ * in column ZZZZZZ, or one that names shared string two billion, makes it fill the heap. Not thread-safe.
  */
 final class WorkbookCheck {
     /** The limits of Excel itself. */
@@ -21,10 +21,10 @@ final class WorkbookCheck {
     private static final int MAX_NAME = 2_000;
     private static final int MAX_SHEETS = 1_000;
 
-    /** The characters of the values and formulas in one row. */
+    /** The maximum number of characters in the values and formulas of one row. */
     private static final int MAX_ROW_TEXT = 500_000;
 
-    /** The library compares each cell with all array formulas above it. */
+    /** Array formulas are limited because the library compares each cell with all of those above it. */
     private static final int MAX_ARRAY_FORMULAS = 20_000;
 
     /** The estimated memory overhead of one shared string, excluding its characters. */
@@ -103,7 +103,7 @@ final class WorkbookCheck {
         }
     }
 
-    /** Counts the formats, and the names of sheets. */
+    /** Counts cell formats and sheet names against the limits. */
     private void countName(XMLStreamReader xml) throws UnusableFile {
         if (isStart(xml, "sheet") || isStart(xml, "xf") || isStart(xml, "numFmt")) {
             sheets += isStart(xml, "sheet") ? 1 : 0;
@@ -197,7 +197,7 @@ final class WorkbookCheck {
             }
         }
 
-        /** Returns whether other cells use this formula. */
+        /** Counts a formula against the limits, and returns whether other cells use it. */
         private boolean startFormula(XMLStreamReader xml) throws UnusableFile {
             String kind = attribute(xml, "t");
             arrayFormulas += kind.equals("array") ? 1 : 0;

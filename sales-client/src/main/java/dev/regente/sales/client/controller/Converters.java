@@ -10,7 +10,9 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Converts the values of options. An invalid date, CPF or CNPJ is passed on as typed: the server says what is wrong. */
+/**
+ * Converts the values of options. An invalid date, CPF or CNPJ is passed on as typed: the server says what is wrong.
+ */
 final class Converters {
     private Converters() {}
 

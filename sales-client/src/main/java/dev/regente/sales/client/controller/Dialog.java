@@ -40,7 +40,10 @@ final class Dialog {
         show(texts.text(key, arguments));
     }
 
-    /** Shows the failure of an operation that changes data. Throws it again if the session has ended, which the menu handles. */
+    /**
+     * Shows the failure of an operation that changes data. Throws it again if the session has ended, which the menu
+     * handles.
+     */
     void showFailure(SalesException e) throws SalesException {
         if (e.kind() == SalesException.Kind.SESSION_ENDED) {
             throw e;

@@ -62,7 +62,10 @@ public final class ExportCommand extends SalesAction {
         print(object().put("sales", written).put("file", file.toString()), texts().text("export.done", written, file));
     }
 
-    /** Writes to a temporary file first, so that a failure neither destroys an earlier file nor leaves an incomplete one. */
+    /**
+     * Writes to a temporary file first, so that a failure neither destroys an earlier file nor leaves an incomplete
+     * one.
+     */
     private long write(SalesClient client) throws IOException, SalesException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
             // the target is a pipe or a terminal, which cannot be replaced by a file
@@ -90,11 +93,14 @@ public final class ExportCommand extends SalesAction {
 
     private long write(SalesClient client, Path to) throws IOException, SalesException {
         long written = write(client, to, false);
-        // the first attempt has no optional columns, and ends at the first sale that needs them
+        // The first attempt omits the optional columns. If a sale needs them, the file is written again with them.
         return written < 0 ? write(client, to, true) : written;
     }
 
-    /** Writes the sales and returns their number, or -1 if a sale needs the optional columns and {@code withOptional} is false. */
+    /**
+     * Writes the sales and returns their number, or -1 if a sale needs the optional columns and {@code withOptional} is
+     * false.
+     */
     private long write(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
         long written = 0;
         try (ExportFile out = ExportFile.open(to, form(), withOptional, texts())) {

@@ -25,7 +25,12 @@ final class ImportLayout {
         layouts = command.options().openSessionFile().layouts();
     }
 
-    /** Adds the answers that were saved for the headings of the file; options take precedence. With {@code forget}, deletes them instead. */
+    /**
+     * Returns the options together with the answers saved for the file's headings. Options from the command line take
+     * precedence.
+     *
+     * @param forget true to delete the saved answers instead of using them
+     */
     ImportOptions addSaved(Path file, ImportOptions options, Catalog catalog, boolean forget) throws SalesException {
         if (layouts.isEmpty()) {
             return options;

@@ -5,7 +5,10 @@ import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.model.Place;
 import java.util.Optional;
 
-/** Asks for CPF and password. If the login fails, it offers to create an account: the server does not say which of the two was wrong. */
+/**
+ * Asks for CPF and password. If the login fails, it offers to create an account: the server does not say which of the
+ * two was wrong.
+ */
 final class LoginScreen {
     private final SalesClient client;
     private final Dialog dialog;

@@ -9,7 +9,10 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A file for the lines that an import left out, with the headings of the imported file. Created with the first such line. */
+/**
+ * A file for the lines that an import left out, with the headings of the imported file. Created with the first such
+ * line.
+ */
 final class RejectsFile implements Closeable {
     private final Path path;
     private final TableFile source;

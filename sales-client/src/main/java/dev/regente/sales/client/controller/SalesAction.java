@@ -71,7 +71,10 @@ public abstract class SalesAction implements Callable<Integer> {
         return new CommandLine.ParameterException(spec.commandLine(), why);
     }
 
-    /** Returns whether a failed command may have been carried out; overridden by commands that know more than the exception. */
+    /**
+     * Returns whether a failed command may have been carried out; overridden by commands that know more than the
+     * exception.
+     */
     Outcome outcome(SalesException e) {
         return e.outcome();
     }

@@ -103,7 +103,10 @@ public final class SalesOptions {
         return json;
     }
 
-    /** Returns the terminal for questions to the user. It is opened only once, because a second one would receive no input. */
+    /**
+     * Returns the terminal for questions to the user. It is opened only once, because a second one would receive no
+     * input.
+     */
     Terminal terminal(PrintWriter out) {
         terminal = terminal == null ? new SystemTerminal(out) : terminal;
         return terminal;
@@ -149,7 +152,9 @@ public final class SalesOptions {
         }
     }
 
-    /** Creates a client with the saved session, which is sent only to the nodes of its login and of {@code --servers}. */
+    /**
+     * Creates a client with the saved session, which is sent only to the nodes of its login and of {@code --servers}.
+     */
     SalesClient loggedInClient() throws SalesException {
         SessionFile.Saved saved =
                 openSessionFile().read().orElseThrow(() -> SalesException.notDone(SalesException.Kind.NO_SESSION));

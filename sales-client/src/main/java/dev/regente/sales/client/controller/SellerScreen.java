@@ -18,7 +18,7 @@ import java.util.UUID;
  * even if the seller has to log in again.
  */
 final class SellerScreen implements Menu.Screen {
-    /** Failures that the servers caused, and not the sale: sending the sale again may succeed. */
+    /** Failures caused by the servers and not by the sale, so that sending the sale again may succeed. */
     private static final Set<SalesException.Kind> RETRIED =
             EnumSet.of(SalesException.Kind.NO_NODE, SalesException.Kind.DEADLINE, SalesException.Kind.BAD_REPLY);
 
@@ -73,7 +73,10 @@ final class SellerScreen implements Menu.Screen {
         return !sendPendingSale() || !dialog.askLeave();
     }
 
-    /** Records the pending sale, and offers to send it again after a failure of the servers. Returns false if the user gives up. */
+    /**
+     * Records the pending sale, and offers to send it again after a failure of the servers. Returns false if the user
+     * gives up.
+     */
     private boolean sendPendingSale() throws SalesException, Dialog.EndOfInput {
         while (true) {
             try {

@@ -15,7 +15,10 @@ import java.util.Objects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows elections as they happen, and sales too for managers. If the observed node fails, it continues with another one. */
+/**
+ * Shows elections as they happen, and sales too for managers. If the observed node fails, it continues with another
+ * one.
+ */
 @Command(
         name = "watch",
         header = "Show elections and sales as they happen.",

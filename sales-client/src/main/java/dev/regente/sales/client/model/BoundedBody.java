@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 
-/** Collects the body of a response up to a limit, so that a faulty or hostile server cannot fill the memory of this program. */
+/**
+ * Collects the body of a response up to a limit, so that a faulty or hostile server cannot fill the memory of this
+ * program.
+ */
 final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
     private final int limitBytes;
     private final ByteArrayOutputStream collected = new ByteArrayOutputStream();

@@ -58,7 +58,7 @@ final class ClusterHttp {
         this.http = trust.httpClient();
     }
 
-    /** Why an attempt failed: the node's address, the message key and the English message. */
+    /** Describes why an attempt failed: the node's address, the message key and the English message. */
     private record AttemptFailure(String node, String reason, String message) {}
 
     /**
@@ -238,7 +238,10 @@ final class ClusterHttp {
             return handleResponse(response);
         }
 
-        /** Tries the next node after a failed TLS handshake, which sent nothing. Fails if no node is trusted: waiting would not help. */
+        /**
+         * Tries the next node after a failed TLS handshake, which sent nothing. Fails if no node is trusted: waiting
+         * would not help.
+         */
         private void handleTlsFailure(SalesException.Kind why) throws SalesException {
             failedConnectsInARow = 0;
             tlsFailuresInARow++;
@@ -300,7 +303,10 @@ final class ClusterHttp {
                     faults(problem));
         }
 
-        /** Returns how long a busy server asks to wait; 0 if that is too long, for example for an account locked for minutes. */
+        /**
+         * Returns how long a busy server asks to wait; 0 if that is too long, for example for an account locked for
+         * minutes.
+         */
         private long retryAfterNanos(HttpResponse<byte[]> response, String reason) {
             long seconds = response.headers()
                     .firstValue("Retry-After")

@@ -20,8 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Receives the events of the cluster from one node, as server-sent events. If that node fails, freezes or refuses, the next one continues
- * after the last sale received. {@link #listen} blocks until {@link #close} is called from another thread.
+ * Receives the events of the cluster from one node, as server-sent events. If that node fails, freezes or refuses, the
+ * next one continues after the last sale received. {@link #listen} blocks until {@link #close} is called from another
+ * thread.
  */
 public final class EventStream implements AutoCloseable {
     /** The silence after which a node counts as failed; nodes send their state every second. */
@@ -75,7 +76,10 @@ public final class EventStream implements AutoCloseable {
         default void onSalesRefused() {}
     }
 
-    /** Blocks until the listener returns false or {@link #close} is called. Each event of a node's election is reported once. */
+    /**
+     * Blocks until the listener returns false or {@link #close} is called. Each event of a node's election is reported
+     * once.
+     */
     public void listen(Listener listener) throws InterruptedException {
         NodeAddress node = nodes.first();
         while (!closed) {

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Records the sales of a file in batches. A batch is recorded completely or not at all, and no sale twice, however often the import is
- * repeated. Blocks its caller.
+ * Records the sales of a file in batches. A batch is recorded completely or not at all, and no sale twice, however
+ * often the import is repeated. Blocks its caller.
  */
 public final class Importer implements SaleVisitor<SalesException> {
     private static final int MAX_REJECTED = 10_000;
@@ -127,7 +127,9 @@ public final class Importer implements SaleVisitor<SalesException> {
         }
     }
 
-    /** Returns the rows of a rejected batch to send again, perhaps in an older format. Throws if the import must stop. */
+    /**
+     * Returns the rows of a rejected batch to send again, perhaps in an older format. Throws if the import must stop.
+     */
     private List<SaleRow> rowsToResend(List<SaleRow> rows, SalesException e) throws SalesException {
         boolean unknownField = e.reason().equals("unknown-field");
         if (unknownField && importId != null) { // the first release does not group sales into imports

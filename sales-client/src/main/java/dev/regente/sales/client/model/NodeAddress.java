@@ -5,8 +5,8 @@ import java.net.URISyntaxException;
 import java.util.Locale;
 
 /**
- * The HTTP address of a node. Different spellings of one address (upper case, default port, trailing slash) are equal, because comparing
- * addresses decides whether a session may be sent to a node.
+ * The HTTP address of a node. Different spellings of one address (upper case, default port, trailing slash) are equal,
+ * because comparing addresses decides whether a session may be sent to a node.
  *
  * @param scheme {@code http} or {@code https}
  * @param host lower case; an IPv6 literal keeps its brackets

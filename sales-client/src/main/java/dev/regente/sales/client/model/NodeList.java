@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The nodes that this client trusts: those named by its user, and the cluster members that these report. Passwords and sessions are sent
- * to no other node. Thread-safe.
+ * The nodes that this client trusts: those named by its user, and the cluster members that these report. Passwords and
+ * sessions are sent to no other node. Thread-safe.
  */
 public final class NodeList {
     private static final int LIMIT = 64;
@@ -67,8 +67,8 @@ public final class NodeList {
     }
 
     /**
-     * Adds members reported by a known node. If the user named only HTTPS nodes, no plain HTTP node is added: a report must not lower the
-     * security that the user chose.
+     * Adds members reported by a known node. If the user named only HTTPS nodes, no plain HTTP node is added: a report
+     * must not lower the security that the user chose.
      */
     public synchronized void addMembers(Collection<NodeAddress> members) {
         for (NodeAddress member : members) {

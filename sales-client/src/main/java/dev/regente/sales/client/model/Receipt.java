@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param sale the server's response: the sale or, for a batch, the number of new sales
  */
 public record Receipt(boolean repeated, JsonNode sale) {
-    /** Returns how many sales of a batch were not new. A repeated batch gets its first response again, but none of its sales is new. */
+    /** Returns how many sales of a batch were already recorded. If the whole batch is a retry, all of them were. */
     int recordedBefore(int batchSize) {
         return repeated ? batchSize : sale.path("repeated").asInt();
     }

@@ -10,8 +10,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param body the body, or null
  * @param token the session's token, or null if none is needed
  * @param changes whether the request changes data, so that a lost response leaves its outcome unknown
- * @param conflictIsFinal whether 409 proves that this request was not carried out, even if an earlier attempt was lost. This holds for a
- *     sale, whose repeat with the same content gets 200
+ * @param conflictIsFinal whether status 409 proves that this request was not carried out, even if the response to an
+ *     earlier attempt was lost. This holds for sales, because a retry of a recorded sale gets status 200
  */
 record Request(String method, String path, JsonNode body, String token, boolean changes, boolean conflictIsFinal) {
     static Request read(String path, String token) {

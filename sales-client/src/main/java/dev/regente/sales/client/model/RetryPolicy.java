@@ -11,7 +11,10 @@ import java.time.Duration;
  * @param longestPause the upper limit of the pause
  */
 public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPause, Duration longestPause) {
-    /** Creates a policy with three seconds for an attempt (a password check may take one) and pauses from 4 to 250 milliseconds. */
+    /**
+     * Creates a policy with three seconds for an attempt (a password check may take one) and pauses from 4 to 250
+     * milliseconds.
+     */
     public static RetryPolicy until(Duration deadline) {
         return new RetryPolicy(deadline, Duration.ofSeconds(3), Duration.ofMillis(4), Duration.ofMillis(250));
     }

@@ -32,7 +32,7 @@ public final class SalesClient {
     private final ClusterHttp http;
     private volatile Session session;
 
-    /** Creates a client that trusts the authorities that Java trusts. */
+    /** Creates a client that uses the JVM's default trust store. */
     public SalesClient(NodeList nodes, RetryPolicy retries, Locale language, boolean plainHttpAllowed) {
         this(nodes, retries, language, plainHttpAllowed, Trust.ofJava());
     }
@@ -50,7 +50,9 @@ public final class SalesClient {
         this.http = new ClusterHttp(nodes, retries, language, plainHttpAllowed, trust);
     }
 
-    /** Sets the listener that is informed, on the calling thread, when a request has to search for another coordinator. */
+    /**
+     * Sets the listener that is informed, on the calling thread, when a request has to search for another coordinator.
+     */
     public void setFailoverListener(FailoverListener listener) {
         http.setListener(listener);
     }
@@ -150,8 +152,8 @@ public final class SalesClient {
     }
 
     /**
-     * Records a batch of sales, all or none. Repeating a batch with the same id records nothing twice. A refusal lists the errors. A batch
-     * counts as repeated only if it was recorded before this call.
+     * Records a batch of sales, all or none. Repeating a batch with the same id records nothing twice. A refusal lists
+     * the errors. A batch counts as repeated only if it was recorded before this call.
      *
      * @param importId the id of the import that they belong to, which can be voided as a whole; null for none
      * @param file the file name to show to users; null for none
@@ -183,7 +185,7 @@ public final class SalesClient {
             return post(
                     "/api/session/password", object().put("current", current).put("password", next));
         } catch (SalesException e) {
-            // the server's message is for a login, where the CPF may be wrong too
+            // The server's message blames the CPF or the password, but here only the password can be wrong.
             throw e.reason().equals(SalesException.WRONG_LOGIN)
                     ? e.as(SalesException.Kind.WRONG_PASSWORD, e.reason(), List.of())
                     : e;
@@ -240,11 +242,11 @@ public final class SalesClient {
     }
 
     /**
-     * Voids or restores all sales of an import; managers only. The server changes some of them with each request: if this fails halfway,
-     * calling it again changes the rest.
+     * Voids or restores all sales of an import; managers only. The server changes some of them with each request: if
+     * this fails halfway, calling it again changes the rest.
      *
      * @param restore true to restore the sales, false to void them
-     * @param alike whether to restore sales that were imported again since
+     * @param alike whether to restore sales even if they have since been imported again
      * @return the number of changed sales
      */
     public int changeImport(String id, String reason, boolean restore, boolean alike) throws SalesException {
@@ -315,7 +317,9 @@ public final class SalesClient {
         return views;
     }
 
-    /** Opens the stream of cluster events. It includes sales if {@code withSales} is set and the session is a manager's. */
+    /**
+     * Opens the stream of cluster events. It includes sales if {@code withSales} is set and the session is a manager's.
+     */
     public EventStream events(boolean withSales) {
         return new EventStream(
                 nodes, withSales && session != null ? session.token() : null, http::maySendSecrets, trust);
@@ -331,7 +335,8 @@ public final class SalesClient {
     }
 
     /**
-     * Reads one node's own copy of a resource, which may be outdated ({@code ?stale=true}). Sends one request and follows no redirect.
+     * Reads one node's own copy of a resource, which may be outdated ({@code ?stale=true}). Sends one request and
+     * follows no redirect.
      *
      * @param path the path and query
      * @return empty if the node has no such resource

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Thrown when an operation failed or was refused; says whether it may have been carried out. The view shows kind and arguments in the
- * user's language; the exception's own message is for logs.
+ * Thrown when an operation failed or was refused; says whether it may have been carried out. The view shows kind and
+ * arguments in the user's language; the exception's own message is for logs.
  */
 public final class SalesException extends Exception {
     /** The server's reason for a wrong password, which does not concern the session. */
@@ -28,7 +28,10 @@ public final class SalesException extends Exception {
          * asked.
          */
         NO_COORDINATOR,
-        /** Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node and reason of the last problem. */
+        /**
+         * Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node and reason of
+         * the last problem.
+         */
         DEADLINE,
         /** A node redirected to an address outside the known nodes. Arguments: the node, the address. */
         FOREIGN_REDIRECT,
@@ -56,11 +59,19 @@ public final class SalesException extends Exception {
         LAYOUT_DAMAGED,
         /** A file has invalid lines, so that nothing was recorded. Arguments: the number of such lines. */
         LINES_BAD,
-        /** The server rejected lines of a file after others had been recorded. Arguments: the number of recorded lines. */
+        /**
+         * The server rejected lines of a file after others had been recorded. Arguments: the number of recorded lines.
+         */
         LINES_LEFT,
-        /** Lines look like recorded sales, so that nothing was recorded. Arguments: the number of such lines, the number of other lines. */
+        /**
+         * Lines look like recorded sales, so that nothing was recorded. Arguments: the number of such lines, the number
+         * of other lines.
+         */
         LOOKS_RECORDED,
-        /** A file has sales that were voided earlier, so that nothing was recorded. Arguments: their number, the number of other lines. */
+        /**
+         * A file has sales that were voided earlier, so that nothing was recorded. Arguments: their number, the number
+         * of other lines.
+         */
         TAKEN_BACK,
         /** An import stopped early. Arguments: the number of recorded sales, the reason. */
         IMPORT_STOPPED,
@@ -106,7 +117,10 @@ public final class SalesException extends Exception {
         return new SalesException(kind, Outcome.NOT_DONE, 0, arguments);
     }
 
-    /** Creates a failure because the calling thread was interrupted before anything was sent, and sets its interrupt flag again. */
+    /**
+     * Creates a failure because the calling thread was interrupted before anything was sent, and sets its interrupt
+     * flag again.
+     */
     public static SalesException interrupted() {
         Thread.currentThread().interrupt();
         return notDone(Kind.INTERRUPTED);

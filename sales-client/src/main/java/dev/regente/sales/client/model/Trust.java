@@ -26,7 +26,7 @@ import javax.net.ssl.TrustManagerFactory;
 /**
  * The certificate authorities that a client accepts for HTTPS servers. Immutable.
  *
- * @param context creates the connections
+ * @param context the TLS context that trusts these authorities
  */
 public record Trust(SSLContext context) {
     private static final int MAX_BYTES = 256 * 1024;

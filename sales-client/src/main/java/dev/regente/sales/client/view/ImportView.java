@@ -34,7 +34,10 @@ public record ImportView(Texts texts) {
         return texts.problem(e.reason(), e.getMessage(), arguments.toArray());
     }
 
-    /** Returns number, period and total of all sales and of each store, notes on the format, and the sales already recorded. */
+    /**
+     * Returns number, period and total of all sales and of each store, notes on the format, and the sales already
+     * recorded.
+     */
     public String summary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.all().count() == 0) {

@@ -15,8 +15,8 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal of this program. Arrow keys edit the line and recall earlier ones if the terminal can place the cursor; otherwise, and from
- * a file or pipe, it reads plain lines. Create only one: a second one would receive no input.
+ * The terminal of this program. Arrow keys edit the line and recall earlier ones if the terminal can place the cursor;
+ * otherwise, and from a file or pipe, it reads plain lines. Create only one: a second one would receive no input.
  */
 public final class SystemTerminal implements Terminal {
     private final Console console = console();

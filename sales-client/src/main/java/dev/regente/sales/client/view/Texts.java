@@ -39,7 +39,10 @@ public final class Texts {
         return new MessageFormat(bundle.getString(key), locale).format(arguments);
     }
 
-    /** Returns one line for the failure of an operation that changes data: whether it may have been carried out, and why it failed. */
+    /**
+     * Returns one line for the failure of an operation that changes data: whether it may have been carried out, and why
+     * it failed.
+     */
     public String failure(SalesException e) {
         return failure(e.outcome(), e);
     }
@@ -50,8 +53,8 @@ public final class Texts {
     }
 
     /**
-     * Returns one line with the reason of a failure, which is enough for operations that change no data. The server's English message is
-     * used if this language has none for the reason.
+     * Returns one line with the reason of a failure, which is enough for operations that change no data. The server's
+     * English message is used if this language has none for the reason.
      */
     public String reason(SalesException e) {
         Object[] arguments = e.arguments().toArray();
@@ -113,7 +116,10 @@ public final class Texts {
         return !locale.equals(Locale.ENGLISH);
     }
 
-    /** Parses a date as people type it, such as 31/01/2023, 1/3/27 or 2023-01-31; empty for other text and for dates that do not exist. */
+    /**
+     * Parses a date as people type it, such as 31/01/2023, 1/3/27 or 2023-01-31; empty for other text and for dates
+     * that do not exist.
+     */
     public static Optional<LocalDate> parseDate(String typed) {
         return ParsedDate.parse(typed).flatMap(days -> days.in(ParsedDate.Order.DAY_FIRST));
     }

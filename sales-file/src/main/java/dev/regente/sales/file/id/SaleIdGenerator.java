@@ -24,11 +24,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Generates ids for the sales that have none, from the content of the whole file and the position of the line, so that the same file
- * always gives the same ids.
+ * Generates ids for the sales that have none, from the content of the whole file and the position of the line, so that
+ * the same file always gives the same ids.
  *
- * <p>The rules must never change, even if the parser accepts more formats: the servers keep earlier imports under these ids. Lines in the
- * strict format that all versions read are "regular" and hashed by their values; all others are hashed as plain text.
+ * <p>The rules must never change, even if the parser accepts more formats: the servers keep earlier imports under these
+ * ids. Lines in the strict format that all versions read are "regular" and hashed by their values; all others are
+ * hashed as plain text.
  */
 public final class SaleIdGenerator {
     private static final int MAX_IRREGULAR_BYTES = 1 << 20;
@@ -94,7 +95,7 @@ public final class SaleIdGenerator {
         return firstPosition;
     }
 
-    /** Returns the ids of the lines in the order in which they were added, one for each call. */
+    /** Returns a supplier of the ids of the lines, in the order in which the lines were added. */
     public Supplier<String> ids(String digest) {
         return new Supplier<>() {
             private int regularIds;

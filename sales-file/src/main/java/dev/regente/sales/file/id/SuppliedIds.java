@@ -37,12 +37,12 @@ public final class SuppliedIds {
         }
     }
 
-    /** Returns whether an id may be a number that another till uses, too. */
+    /** Returns whether an id looks like a receipt number, which another till may also use. */
     public static boolean mayBeReceiptNumber(String id) {
         return id.length() < UNIQUE_LENGTH && Character.isDigit(id.charAt(id.length() - 1));
     }
 
-    /** Returns the first ids that another till may use, too. */
+    /** Returns the first ids that look like receipt numbers. */
     public List<String> receiptNumbers() {
         return receiptNumbers;
     }

@@ -3,11 +3,14 @@ package dev.regente.sales.file.text;
 import java.util.regex.Pattern;
 
 /**
- * Formats the fields of a CSV file. A field that contains a separator is quoted, and quotes inside it are doubled. An apostrophe is put
- * before text that a spreadsheet would run as a formula, as in the server's own files.
+ * Formats the fields of a CSV file. A field that contains a separator is quoted, and quotes inside it are doubled. An
+ * apostrophe is put before text that a spreadsheet would run as a formula, as in the server's own files.
  */
 public final class CsvLine {
-    /** The start of a formula, also after a semicolon: spreadsheets in Portuguese start a new field there, whatever the separator is. */
+    /**
+     * The start of a formula, also after a semicolon: spreadsheets in Portuguese start a new field there, whatever the
+     * separator is.
+     */
     private static final Pattern FORMULA = Pattern.compile("(^|;[\\s\"]*)('*[=+@-])");
 
     private static final Pattern ESCAPED = Pattern.compile("(^|;[\\s\"]*)'('*[=+@-])");

@@ -3,7 +3,10 @@ package dev.regente.sales.file.text;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** A list of texts that keeps only a hash of eight bytes for each, so that a file with a million lines fits into a small heap. */
+/**
+ * A list of texts that keeps only a hash of eight bytes for each, so that a file with a million lines fits into a small
+ * heap.
+ */
 public final class HashedTextList {
     private long[] values = new long[1024];
     private int size;

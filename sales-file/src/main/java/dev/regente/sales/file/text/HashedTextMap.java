@@ -1,6 +1,9 @@
 package dev.regente.sales.file.text;
 
-/** A map from texts to numbers that keeps only a hash of each text, so that a file with a million lines fits into a small heap. */
+/**
+ * A map from texts to numbers that keeps only a hash of each text, so that a file with a million lines fits into a
+ * small heap.
+ */
 public final class HashedTextMap {
     /**
      * An open-addressing table with two elements per entry: the hash of the text, then its value. A hash of zero marks

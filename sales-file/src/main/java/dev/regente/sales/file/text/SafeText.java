@@ -1,6 +1,9 @@
 package dev.regente.sales.file.text;
 
-/** Makes text from servers and files safe to show: one line of limited length, without control characters that could affect a terminal. */
+/**
+ * Makes text from servers and files safe to show: one line of limited length, without control characters that could
+ * affect a terminal.
+ */
 public final class SafeText {
     private static final int LIMIT = 300;
 
