@@ -206,7 +206,9 @@ class SalesCommandIT {
         try (FakeNode other = new FakeNode()) {
             Result foreign = run("--servers", other.address().toString(), "stores");
             assertThat(foreign.status()).isEqualTo(1);
-            assertThat(foreign.err()).contains("belongs to " + node.address()).hasLineCount(1);
+            assertThat(foreign.err())
+                    .contains("belongs to other servers (" + node.address() + ")")
+                    .hasLineCount(1);
             assertThat(other.asked()).isEmpty();
         }
         node.close();
