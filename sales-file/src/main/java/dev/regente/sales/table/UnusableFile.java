@@ -4,31 +4,31 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Thrown when a file cannot be imported at all. The client and the web page turn {@link #reason} and {@link #arguments}
- * into a message in the user's language.
+ * Thrown when a file cannot be imported at all. The client and the web page turn {@link #messageKey} and
+ * {@link #arguments} into a message in the user's language.
  */
 public final class UnusableFile extends IOException {
-    /** The reason if neither an amount column nor a store column was recognized. */
+    /** The message key if neither an amount column nor a store column was recognized. */
     static final String NO_HEADER = "file-header";
 
-    /** The reason if only the amount column is missing. */
+    /** The message key if only the amount column is missing. */
     static final String NO_AMOUNT_COLUMN = "file-amount";
 
-    /** The reason if only the store column is missing. */
+    /** The message key if only the store column is missing. */
     static final String NO_STORE_COLUMN = "file-store";
 
-    private final String reason;
+    private final String messageKey;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();
     private transient List<ImportQuestion> questions = List.of();
 
     /**
-     * @param reason the key of the message, {@code problem.KEY} in the view's bundles
+     * @param messageKey the key of the message, {@code problem.KEY} in the view's bundles
      * @param arguments the arguments of the message
      */
-    public UnusableFile(String reason, String... arguments) {
-        super(reason + " " + List.of(arguments));
-        this.reason = reason;
+    public UnusableFile(String messageKey, String... arguments) {
+        super(messageKey + " " + List.of(arguments));
+        this.messageKey = messageKey;
         this.arguments = List.of(arguments);
     }
 
@@ -55,11 +55,16 @@ public final class UnusableFile extends IOException {
 
     /** Returns whether the problem is that the amount column, the store column or both are missing. */
     public boolean isMissingColumn() {
-        return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(reason);
+        return List.of(NO_HEADER, NO_AMOUNT_COLUMN, NO_STORE_COLUMN).contains(messageKey);
     }
 
+    /** Returns the error code for programs. It is the message key, except that all missing columns share one code. */
     public String reason() {
-        return reason;
+        return isMissingColumn() ? NO_HEADER : messageKey;
+    }
+
+    public String messageKey() {
+        return messageKey;
     }
 
     public List<String> arguments() {

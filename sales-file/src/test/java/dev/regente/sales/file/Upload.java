@@ -39,7 +39,7 @@ record Upload(SalesFile file, FileSummary summary) {
         } catch (UnusableFile e) {
             return e.reason().equals("file-too-large")
                     ? e.reason() + " " + e.arguments().get(0)
-                    : e.reason();
+                    : e.messageKey();
         }
     }
 

@@ -262,11 +262,11 @@ function idButtons(reason, heading, label) {
     isUsed ? button('import.ids.same', () => correct('ids', 'same')) : null);
 }
 
-function unusable({ reason, values = [], headings: found = [], labels = [] }) {
+function unusable({ reason, messageKey = reason, values = [], headings: found = [], labels = [] }) {
   const role = (label) => answeredRole(label)?.replace('ignore', '') ?? 'auto';
   const columns = found.map((heading, index) => ({ heading, label: labels[index], role: role(labels[index]) }));
   const doubts = preview.doubts ?? [];
-  return [make('p', { class: 'error', role: 'alert' }, say('import.' + reason, ...(reason === 'file-total' ? values.map((value) => money(value)) : values))), ...questions(doubts, busy, addAnswer),
+  return [make('p', { class: 'error', role: 'alert' }, say('import.' + messageKey, ...(reason === 'file-total' ? values.map((value) => money(value)) : values))), ...questions(doubts, busy, addAnswer),
     reason.startsWith('file-ids-') ? idButtons(reason, values[0], labels[found.indexOf(values[0])]) : null,
     columns.length > 0 ? columnsTable(columns, doubts.length === 0 && reason !== 'file-seller') : null];
 }

@@ -118,7 +118,8 @@ class ImportRoutesIT {
         String names = URLEncoder.encode("{\"Quando\":\"date\",\"Bruto\":\"amount\"}", StandardCharsets.UTF_8);
         JsonNode read = preview(seller, "&store=martins-2&columns=" + names, file);
 
-        assertThat(refused.at("/unusable/reason").asText()).isEqualTo("file-amount");
+        assertThat(refused.at("/unusable/reason").asText()).isEqualTo("file-header");
+        assertThat(refused.at("/unusable/messageKey").asText()).isEqualTo("file-amount");
         assertThat(refused.at("/unusable/headings")).hasSize(3);
         assertThat(read.path("total").asText()).isEqualTo("70.00");
         assertThat(read.path("from").asText()).isEqualTo("2026-02-05");

@@ -31,7 +31,7 @@ public record ImportView(Texts texts) {
             case SalesFile.TOTAL_MISMATCH -> arguments.replaceAll(texts::money);
             default -> {}
         }
-        return texts.problem(e.reason(), e.getMessage(), arguments.toArray());
+        return texts.problem(e.messageKey(), e.getMessage(), arguments.toArray());
     }
 
     /**

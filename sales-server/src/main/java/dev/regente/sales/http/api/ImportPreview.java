@@ -30,7 +30,7 @@ final class ImportPreview {
     private ImportPreview() {}
 
     static ObjectNode describe(UnusableFile e) {
-        ObjectNode problem = Json.object().put("reason", e.reason());
+        ObjectNode problem = Json.object().put("reason", e.reason()).put("messageKey", e.messageKey());
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
         ColumnLabels.all(e.headings()).forEach(problem.putArray("labels")::add);
