@@ -73,9 +73,8 @@ final class SalesSearch {
                 return "after " + found.steps().size() + " steps of the search: "
                         + found.violation().detail();
             } else if (result.stopped().equals("memory ran out")) {
-                throw new OutOfMemoryError(
-                        "The state search of a lab test ran out of memory"); // a verdict must not depend on the
-                                                                             // machine's memory
+                // The verdict must not depend on the machine's memory.
+                throw new OutOfMemoryError("The state search of a lab test ran out of memory");
             }
         } catch (StudentException
                 | IllegalArgumentException e) { // thrown by a constructor, save(), restore() or startup
