@@ -49,7 +49,7 @@ class ValueCodecProperties {
         byte[] text = {2, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, (byte) 0xFF, 0x07, 'a'};
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ValueCodec.decode(text))
-                .withMessageContaining("with 1 bytes left");
+                .withMessageContaining("only 1 bytes are left");
     }
 
     /** Noise almost never gets past the first byte, so most of these are encoded values with one other byte. */
