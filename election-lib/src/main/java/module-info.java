@@ -1,12 +1,12 @@
 /**
- * Leader election among a few servers: start with {@link dev.regente.election.Election}. What is exported here is what
- * embedding code may use; all other packages are inside and change without notice. The module is open, because the test kit's
- * simulator runs its kernels and reads their state, also from the class path.
+ * Leader election among a few servers: start with {@link dev.regente.election.Election}. Applications may use the
+ * exported packages; all other packages are internal and change without notice. The module is open, because the test
+ * kit's simulator runs its kernels and reads their state, also from the class path.
  */
 @SuppressWarnings("NotJavadoc") // Error Prone does not expect the word "open" after it
 open module dev.regente.election {
     requires org.slf4j;
-    // each only for what is named after it: without it, the rest works
+    // These modules are optional. Each is needed only by the classes that are named beside it.
     requires static transitive java.sql; // JdbcGuard, JdbcSlots
     requires static java.management; // ElectionJmx
     requires static jdk.httpserver; // ElectionHttp

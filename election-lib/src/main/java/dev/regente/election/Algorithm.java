@@ -11,7 +11,10 @@ import dev.regente.election.ring.ListRing;
 import dev.regente.election.ring.RingNominator;
 import java.util.function.Function;
 
-/** The algorithm that chooses the candidate. It decides how soon and in which order nodes try, not how safe the result is. */
+/**
+ * The algorithm that chooses the candidate. The algorithm decides how soon and in which order nodes become candidates;
+ * it does not affect safety.
+ */
 public enum Algorithm {
     /**
      * Chooses the available node with the highest priority (Garcia-Molina, 1982). A majority or a lease store then
@@ -28,12 +31,15 @@ public enum Algorithm {
      * Returns the factory of this algorithm's nominator, the part of a kernel that decides when a node becomes a
      * candidate.
      */
-    Function<Nominator.Confirmation, Nominator> nominator() {
+    Function<Nominator.Confirmation, Nominator> nominatorFactory() {
         return this == BULLY ? BullyNominator::new : RingNominator::new;
     }
 
-    /** Creates the kernel of this algorithm as the textbooks have it, in which nobody confirms the leader. */
-    Kernel<ElectionMessage> classicKernel(ElectionSettings settings) {
+    /**
+     * Creates the kernel (the state machine) of the textbook version of this algorithm, in which no majority confirms
+     * the leader.
+     */
+    Kernel<ElectionMessage> createClassicKernel(ElectionSettings settings) {
         return this == BULLY ? new ClassicBully(settings) : new ListRing(ClassicSettings.of(settings));
     }
 }

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Forwards each measurement to several {@link ElectionMetrics}. The first exception that one of them throws is logged;
- * none is passed on.
+ * Forwards each measurement to several {@link ElectionMetrics}. Exceptions of the receivers are never propagated, and
+ * only the first one is logged.
  */
 final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
     private static final Log LOG = Log.of("dev.regente.election.Callbacks");
@@ -22,7 +22,7 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
         this.all = all;
     }
 
-    private void each(Consumer<ElectionMetrics> call) {
+    private void forwardToAll(Consumer<ElectionMetrics> call) {
         for (ElectionMetrics metrics : all) {
             try {
                 call.accept(metrics);
@@ -38,46 +38,46 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
 
     @Override
     public void electionBegan(String cause) {
-        each(metrics -> metrics.electionBegan(cause));
+        forwardToAll(metrics -> metrics.electionBegan(cause));
     }
 
     @Override
     public void elected(long token) {
-        each(metrics -> metrics.elected(token));
+        forwardToAll(metrics -> metrics.elected(token));
     }
 
     @Override
     public void revoked(RevokeReason reason, long tenureNanos) {
-        each(metrics -> metrics.revoked(reason, tenureNanos));
+        forwardToAll(metrics -> metrics.revoked(reason, tenureNanos));
     }
 
     @Override
     public void leadExtended(long slackNanos) {
-        each(metrics -> metrics.leadExtended(slackNanos));
+        forwardToAll(metrics -> metrics.leadExtended(slackNanos));
     }
 
     @Override
     public void recordDurable(long nanos) {
-        each(metrics -> metrics.recordDurable(nanos));
+        forwardToAll(metrics -> metrics.recordDurable(nanos));
     }
 
     @Override
     public void echo(int peer, long nanos) {
-        each(metrics -> metrics.echo(peer, nanos));
+        forwardToAll(metrics -> metrics.echo(peer, nanos));
     }
 
     @Override
     public void heartbeatsMissed(int leader, long count) {
-        each(metrics -> metrics.heartbeatsMissed(leader, count));
+        forwardToAll(metrics -> metrics.heartbeatsMissed(leader, count));
     }
 
     @Override
     public void paused(long nanos) {
-        each(metrics -> metrics.paused(nanos));
+        forwardToAll(metrics -> metrics.paused(nanos));
     }
 
     @Override
     public void callbackFailed(String callback) {
-        each(metrics -> metrics.callbackFailed(callback));
+        forwardToAll(metrics -> metrics.callbackFailed(callback));
     }
 }

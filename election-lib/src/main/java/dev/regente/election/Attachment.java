@@ -32,11 +32,13 @@ import org.jspecify.annotations.Nullable;
  * Runs a kernel (a deterministic state machine) of your own beside the election. It shares the node's event loop,
  * connections and data directory. An attachment belongs to one {@link Election}; create a new one for the next.
  *
- * <p>Two functions connect them: one turns events of the election into requests to your kernel, the other turns notices of your
- * kernel into requests to the election. Both are called on the event loop and must only translate.
+ * <p>Two functions connect the election and your kernel: one turns events of the election into requests to your kernel,
+ * the other turns notices of your kernel into requests to the election. Both are called on the event loop and must do
+ * nothing but convert their argument.
  *
- * <p>On a connection, the messages of attached kernels keep their order. Those of the election overtake them, so a kernel that sends more
- * than the link carries delays no heartbeat. Up to 8 MiB wait for one peer; further messages are dropped.
+ * <p>On a connection, the messages of attached kernels keep their order. The election's messages have priority over
+ * them, so a kernel that sends more than the link can carry does not delay heartbeats. Up to 8 MiB are queued for one
+ * peer; further messages are dropped.
  *
  * @param <M> the messages of your protocol
  */
@@ -47,7 +49,10 @@ public final class Attachment<M> {
     private final String name;
     private final Kernel<M> kernel;
     private final MessageCodec<M> codec;
-    /** By store, the test for records that replace all before them; null if only the last record is kept. */
+    /**
+     * Maps each store's name to the predicate that recognizes its snapshots, or to null if the store keeps only its
+     * last record.
+     */
     private final Map<String, Predicate<Value>> stores = new TreeMap<>();
 
     private Function<ElectionEvent, List<Ask>> fromElection = event -> List.of();
@@ -75,7 +80,7 @@ public final class Attachment<M> {
      * Creates an attachment.
      *
      * @param name of its channel, the same on all nodes
-     * @param kernel not started yet
+     * @param kernel the kernel to run, which must not have been started
      * @param codec the binary form of its messages; a message is at most 1 MiB
      */
     public static <M> Attachment<M> of(String name, Kernel<M> kernel, MessageCodec<M> codec) {
@@ -103,7 +108,10 @@ public final class Attachment<M> {
         return this;
     }
 
-    /** Turns events of the election into requests to the kernel. Never gets {@link ElectionEvent.Kind#EXPLAIN}. */
+    /**
+     * Turns events of the election into requests to the kernel. The function never receives
+     * {@link ElectionEvent.Kind#EXPLAIN}.
+     */
     public Attachment<M> fromElection(Function<ElectionEvent, List<Ask>> translation) {
         fromElection = translation;
         return this;
@@ -115,16 +123,20 @@ public final class Attachment<M> {
         return this;
     }
 
-    /** Lets the {@linkplain Election#members members} of the cluster change. Without this they stay as the settings name them. */
+    /**
+     * Lets the {@linkplain Election#members members} of the cluster change. Without this call, the members are always
+     * the configured ones.
+     */
     public Attachment<M> followsMembers(MemberChanges changes) {
         memberChanges = changes;
         return this;
     }
 
     /**
-     * Tells the kernel when the election finds that its stores may lack what was written in this node's name: a clone of the node has taken part,
-     * or the disk was rolled back unnoticed. A kernel that votes or acknowledges writes must then act as after a start from a {@linkplain
-     * dev.regente.election.kernel.Restored#copy copy}. The request may be repeated after a restart.
+     * Sets the request that the kernel receives when the election finds that this node's stores may be missing writes,
+     * because a clone of the node has run or its data directory was rolled back. A kernel that votes or acknowledges
+     * writes must then act as after a start from a {@linkplain dev.regente.election.kernel.Restored#copy copy}. The
+     * request may be repeated after a restart.
      *
      * @param request creates the request from a random number. Called on the event loop
      */
@@ -140,22 +152,26 @@ public final class Attachment<M> {
     }
 
     /**
-     * Gets every notice of the kernel on the event loop, before the {@linkplain #listener listener}. It must return at once: use it
-     * to pass notices to a thread of your own. Returns true if the listener need not get the notice.
+     * Sets a function that receives every notice of the kernel on the event loop, before the {@linkplain #listener
+     * listener} does. The function must not block: use it to pass notices to a thread of your own. If the function
+     * returns true, the notice is not passed to the listener.
      */
     public Attachment<M> tap(Predicate<Notice> consumer) {
         tap = consumer;
         return this;
     }
 
-    /** Gets the kernel's explanations on the callback thread. If callbacks are slow, some explanations are left out. */
+    /**
+     * Sets a function that receives the kernel's explanations on the callback thread. If callbacks are slow, some
+     * explanations are left out.
+     */
     public Attachment<M> explanations(Consumer<Explanation> consumer) {
         explanations = consumer;
         return this;
     }
 
     /**
-     * Sends a request to the kernel. Returns false if the node does not run, or far too many requests wait. Thread-safe.
+     * Sends a request to the kernel. Returns false if the node does not run, or its request queue is full. Thread-safe.
      *
      * @throws IllegalStateException before the start of the election
      */
@@ -165,9 +181,9 @@ public final class Attachment<M> {
     }
 
     /**
-     * Sends a request to the kernel. {@code ask} is called on the event loop when the request's turn comes, so that one request can
-     * combine those of many threads; it must return at once. Returns false if the node does not run, or far too many requests wait.
-     * Thread-safe.
+     * Sends a request to the kernel. {@code ask} is called on the event loop when the request's turn comes, so that one
+     * request can combine those of many threads; it must return at once. Returns false if the node does not run, or its
+     * request queue is full. Thread-safe.
      *
      * @throws IllegalStateException before the start of the election
      */
@@ -199,7 +215,7 @@ public final class Attachment<M> {
         return memberChanges != null;
     }
 
-    /** Tells the kernel of its members. On the event loop. */
+    /** Tells the kernel that the members of the cluster have changed. On the event loop. */
     void notifyMembersChanged(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
@@ -219,11 +235,14 @@ public final class Attachment<M> {
     }
 
     /** Tells the kernel of an event of the election. On the event loop. */
-    void pass(ElectionEvent event) {
+    void forwardEvent(ElectionEvent event) {
         fromElection.apply(event).forEach(host::requestNow);
     }
 
-    /** Opens the stores of the kernel, for an election with this state, which takes {@code requests} on the event loop. */
+    /**
+     * Opens the stores of the kernel. {@code state} queues its callbacks, and {@code requests} receives its requests to
+     * the election on the event loop.
+     */
     KernelSetup<M> open(NodeStorage storage, ElectionState state, Consumer<ElectionRequest> requests)
             throws StorageException {
         Map<String, Store> opened = new TreeMap<>();
@@ -237,7 +256,7 @@ public final class Attachment<M> {
         return setup;
     }
 
-    /** Connects this attachment with its kernel on a node that was created for {@link #open}. */
+    /** Connects this attachment to the event loop that runs the kernel which {@link #open} has set up. */
     void runOn(NodeLoop node) {
         host = node.host(setup);
     }
@@ -256,13 +275,13 @@ public final class Attachment<M> {
             boolean isHandled = tap.test(notice);
             toElection.apply(notice).forEach(requests);
             if (!isHandled) {
-                state.call("the listener of " + name, () -> listener.accept(notice));
+                state.queueCallback("the listener of " + name, () -> listener.accept(notice));
             }
         }
 
         @Override
         public void explained(Explanation explanation, long nanos) {
-            state.callIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
+            state.queueCallbackIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
         }
     }
 }

@@ -41,7 +41,7 @@ final class Callbacks {
     /** The address of this node's application, for the other nodes; null for none. */
     @Nullable
     Service service;
-    /** Gets the lines of the trace; null for no trace. */
+    /** Receives the lines of the trace; null if tracing is off. */
     @Nullable
     Consumer<String> trace;
 
@@ -56,8 +56,8 @@ final class Callbacks {
     /**
      * The exponential back-off during which a node is not a candidate after {@code onElected} has thrown.
      *
-     * @param first after the first failure; twice as long after each that follows it
-     * @param most the longest time
+     * @param first the back-off after the first failure; it doubles with each further failure
+     * @param most the longest back-off
      */
     record BackOff(Duration first, Duration most) {
         static final BackOff DEFAULT = new BackOff(Duration.ofSeconds(1), Duration.ofMinutes(1));
@@ -89,7 +89,7 @@ final class Callbacks {
         return copy;
     }
 
-    /** Refuses settings without an effect at this safety level. */
+    /** Throws if a setting would have no effect at the given safety level. */
     void checkLevel(Safety safety) {
         if (safety == Safety.CLASSIC && check != null) {
             throw new IllegalArgumentException(
@@ -101,7 +101,7 @@ final class Callbacks {
         }
     }
 
-    void eligibleWhen(EligibilityCheck question, Duration every, Duration atMost) {
+    void setEligibilityCheck(EligibilityCheck question, Duration every, Duration atMost) {
         Objects.requireNonNull(question, "eligibleWhen");
         check = new EligibilityWatch.Check(() -> toObjection(question.check()), every, atMost);
     }
@@ -129,7 +129,7 @@ final class Callbacks {
     }
 
     /** Sets the receiver of the trace. An exception ends the trace, because on the event loop it would stop the node. */
-    void trace(Consumer<String> lines) {
+    void setTrace(Consumer<String> lines) {
         Objects.requireNonNull(lines, "trace");
         AtomicBoolean over = new AtomicBoolean();
         trace = line -> {
@@ -150,9 +150,10 @@ final class Callbacks {
     }
 
     /**
-     * Calls {@code onElected}, and keeps the reason if it fails. On the callback thread.
+     * Calls {@code onElected}, and keeps the reason if it fails. Called on the callback thread.
      *
-     * @param giveUp called after a failure, if the application wants that, with the time for which this node is no candidate
+     * @param giveUp ends the leadership after a failure, if a back-off is configured; its second argument is the time
+     *     for which this node is not a candidate
      */
     void callElected(Lead lead, BiConsumer<Lead, Duration> giveUp) {
         try {
@@ -176,7 +177,7 @@ final class Callbacks {
      * Returns a task for the callback thread that calls {@code onRevoked}. The task allocates nothing, and retries
      * after an {@code OutOfMemoryError}, because an application that misses this call would keep acting as the leader.
      */
-    Runnable revocation(Lead lead, RevokeReason reason) {
+    Runnable createRevocationTask(Lead lead, RevokeReason reason) {
         Runnable call = () -> revoked.accept(lead, reason);
         return () -> SupervisedThread.insist(OUT_OF_MEMORY_RETRY_NANOS, call);
     }

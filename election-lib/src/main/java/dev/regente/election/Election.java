@@ -27,9 +27,9 @@ import java.util.function.Supplier;
  * }
  * }</pre>
  *
- * <p>Thread-safe. Callbacks run one at a time on a thread of their own, in the order of the events, also across {@link #stop} and {@link
- * #start}; a slow one delays the next ones, but never the election. Exceptions of callbacks are logged. {@code
- * docs/library/lifecycle.md} has the whole contract.
+ * <p>Thread-safe. Callbacks run one at a time on a thread of their own, in the order of the events, also across
+ * {@link #stop} and {@link #start}; a slow one delays the next ones, but never the election. Exceptions of callbacks
+ * are logged. {@code docs/library/lifecycle.md} describes the whole contract.
  */
 public final class Election implements LeaderElection, AutoCloseable {
     private final Node node;
@@ -54,12 +54,12 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Opens the data directory or the lease store, listens, and takes part in the election. May be called again after a failure and after
-     * {@link #stop}, also from a callback.
+     * Opens the data directory or the lease store, listens, and takes part in the election. May be called again after a
+     * failure and after {@link #stop}, also from a callback.
      *
      * @return this
-     * @throws ElectionStartException if the node cannot start; nothing of it is left running
-     * @throws IllegalStateException if the election runs or was closed, also during this call; nothing is changed
+     * @throws ElectionStartException if the node cannot start; no thread or socket is left open
+     * @throws IllegalStateException if the election is already running, or was closed before or during this call
      */
     public Election start() throws ElectionStartException {
         requireOwnNode("start() cannot be called on an election of an ElectionNode: open() has started it");
@@ -132,10 +132,10 @@ public final class Election implements LeaderElection, AutoCloseable {
     /**
      * Transfers the leadership to another node, which then still has to win.
      *
-     * @param target its number, or 0 for the best follower
-     * @return the result; a refusal is a result with its reason, never an exception. A transfer completes on the callback thread, after
-     *     {@code onRevoked}; on another thread if that has not returned within 3 seconds. A refusal, and the result of a call from a
-     *     callback, do not wait for callbacks
+     * @param target the number of the node that is to take over, or 0 to let the leader choose the best follower
+     * @return the result; a refusal is a result with its reason, never an exception. After a transfer the future
+     *     completes on the callback thread, after {@code onRevoked}, or on another thread if {@code onRevoked} has not
+     *     returned within 3 seconds. A refusal, and the result of a call from a callback, do not wait for callbacks
      */
     public CompletableFuture<HandOffResult> handOff(int target) {
         NodeId to = target == 0 ? null : NodeId.of(target);
@@ -184,14 +184,15 @@ public final class Election implements LeaderElection, AutoCloseable {
     // --- diagnosis
 
     /**
-     * Explains the state of the election: why this node leads, which node leads and since when, or why there is no leader; with the
-     * state of each connection, and a callback that is stuck. Returns {@code does-not-answer} if the event loop does not answer within a second.
+     * Explains the state of the election: why this node leads, which node leads and since when, or why there is no
+     * leader. The explanation also gives the state of each connection, and reports a stuck callback. Returns
+     * {@code does-not-answer} if the event loop does not answer within a second.
      *
      * <p>{@link Explanation#toSentence} gives the result in plain English.
      */
     public Explanation explain() {
         Explanation answer = node.explain(() -> local.driver().explain(), List.of(local));
-        String failure = state.stopped();
+        String failure = state.stopReason();
         // a named election may have left while its node runs
         boolean hasLeft = state.hasLeft() && !answer.key().equals(Explanation.NOT_STARTED);
         return failure != null || hasLeft || answer.key().equals(Explanation.STOPPED)
@@ -200,14 +201,14 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns why this voter may not vote now, for instance after it lost its disk or while a write hangs, and what to do about it. Empty if it may vote, and on
-     * an observer.
+     * Returns why this voter may not vote now, for instance after it lost its disk or while a write hangs, and what to
+     * do about it. The result is empty if the node may vote, or is an observer.
      */
     public Optional<String> whyMute() {
         ElectionDriver driver = local.last;
         return driver == null
                 ? Optional.empty()
-                : driver.loop().query(driver::whyNonVoting).flatMap(why -> why);
+                : driver.loop().query(driver::nonVotingReason).flatMap(why -> why);
     }
 
     /**
@@ -239,7 +240,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /** Returns the port on which this node listens. */
     public int port() {
-        return node.started().loop.port();
+        return node.requireGeneration().loop.port();
     }
 
     /** Returns an object that lists and changes the members of the running cluster. */
@@ -247,7 +248,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return new Members(config(), config().self());
     }
 
-    /** Returns functions that few applications need: requests to the election and to attached kernels, and for tests. */
+    /** Returns the advanced operations that few applications need, such as direct requests and hooks for tests. */
     public ElectionControl control() {
         return control;
     }
@@ -256,7 +257,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return local;
     }
 
-    // --- earlier names
+    // --- deprecated aliases
 
     /** @deprecated use {@link ElectionControl#rehearse} */
     @Deprecated

@@ -93,9 +93,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * All nodes, this one included, in the order of the ring: {@code 1=127.0.0.1:7101,2=127.0.0.1:7102}. An address may be
-     * followed by a role and a priority: {@code 3=127.0.0.1:7103/witness/priority=5}; {@code priority=never} makes a witness.
-     * Use the same text on all nodes.
+     * Sets the list of all nodes, including this one, in the order of the ring:
+     * {@code 1=127.0.0.1:7101,2=127.0.0.1:7102}. An address may be followed by a role and a priority:
+     * {@code 3=127.0.0.1:7103/witness/priority=5}; {@code priority=never} makes a witness. Use the same text on all
+     * nodes.
      *
      * @throws IllegalArgumentException with one line that shows what is wrong
      */
@@ -104,7 +105,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** All nodes, this one included, by number. The order of the map is that of a ring. */
+    /**
+     * Sets the addresses of all nodes, including this one, by node number. The iteration order of the map is the order
+     * of the ring.
+     */
     public ElectionBuilder peers(Map<Integer, String> addresses) {
         addresses.forEach((id, address) -> member(id, address, Role.VOTER, 0));
         return this;
@@ -155,15 +159,19 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** The silence after which a leader is suspected; default 500 ms, at least two heartbeats. */
+    /**
+     * Sets how long a node waits for a heartbeat before it suspects that the leader has failed. The default is 500 ms,
+     * and the minimum is two heartbeats.
+     */
     public ElectionBuilder timeout(Duration silence) {
         timeout = Objects.requireNonNull(silence, "timeout");
         return this;
     }
 
     /**
-     * Sets how long a voter supports a leader after a heartbeat, or how long the row of a {@link #register} supports it after a change;
-     * default 500 ms, 3 s with a database and 15 s with Kubernetes. More than three heartbeats; without a lease store, equal on all nodes.
+     * Sets how long a leader's lease lasts after each heartbeat or, with a {@link #register}, after each renewal of its
+     * row. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The lease must be longer than three
+     * heartbeats and, without a lease store, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
@@ -186,8 +194,8 @@ public final class ElectionBuilder {
     }
 
     /**
-     * The rank of this node; default 0. A node of higher priority is preferred, then one of higher number. {@link #NEVER} makes a
-     * voter a witness.
+     * The priority of this node; default 0. A node of higher priority is preferred, then one of higher number.
+     * {@link #NEVER} makes a voter a witness.
      */
     public ElectionBuilder priority(int rank) {
         priority = rank;
@@ -214,16 +222,19 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Tells the other nodes the address of this node's application, so that they can send callers to the leader: {@link
-     * Election#leaderService}.
+     * Tells the other nodes the address of this node's application, so that they can send callers to the leader:
+     * {@link Election#leaderService}.
      *
-     * @param address such as {@code https://orders-2.example.org:8443}
+     * @param address the URL of the application, such as {@code https://orders-2.example.org:8443}
      */
     public ElectionBuilder advertise(String address) {
         return advertise(address, Map.of());
     }
 
-    /** Tells the other nodes the application's address and labels, such as a zone or a version: 900 characters in all. */
+    /**
+     * Tells the other nodes the application's address and labels, such as a zone or a version. Together they may have
+     * at most 900 characters.
+     */
     public ElectionBuilder advertise(String address, Map<String, String> labels) {
         singleElectionMethods.add("advertise");
         callbacks.service = new Service(address, labels);
@@ -243,13 +254,13 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Keeps nothing on disk: after a restart this node may break its votes. For tests and throw-away nodes.
+     * Keeps nothing on disk: after a restart this node may vote twice in one term. For tests and throw-away nodes.
      *
-     * <p>After a restart the node votes only once all other voters have recognised it; until then it follows. If a majority restarts
-     * at once, a token may be given out twice. Make all nodes of a cluster volatile, or none.
+     * <p>After a restart the node votes only once all other voters have recognised it; until then it follows. If a
+     * majority restarts at once, a token may be given out twice. Make all nodes of a cluster volatile, or none.
      *
-     * <p>At {@link Safety#LEASED} such a voter supports no leader for one lease after each start, because it may have granted a lease
-     * before. So the first leader is elected one lease later, unless there is only one voter.
+     * <p>At {@link Safety#LEASED} such a voter supports no leader for one lease after each start, because it may have
+     * granted a lease before. So the first leader is elected one lease later, unless there is only one voter.
      */
     public ElectionBuilder volatileData() {
         volatileData = true;
@@ -258,8 +269,8 @@ public final class ElectionBuilder {
 
     /**
      * Declares that the data of this node was restored from a backup into an empty directory, and now belongs to a new
-     * cluster. The node then ignores the machines of the old cluster that knew its previous disk, and never concludes
-     * from their list of members that its own disk is stale. Call this at every start with this directory.
+     * cluster. The node then ignores the machines of the old cluster that knew its previous data directory, and never
+     * concludes from their list of members that its own data is stale. Call this at every start with this directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");
@@ -268,9 +279,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets the empty data directory of this node replace a lost one. Unlike {@link ElectionRequest.Replace}, this
-     * takes effect from the start, so the node never forms a cluster alone, and its list of peers may be outdated. Has
-     * no effect if the directory can vote already.
+     * Lets the empty data directory of this node replace a lost one. Unlike {@link ElectionRequest.Replace}, this takes
+     * effect from the start, so the node never forms a cluster alone, and its list of peers may be outdated. The call
+     * has no effect if the node can already vote with this directory.
      *
      * @param force as for {@link ElectionRequest.Replace}
      */
@@ -281,8 +292,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets only the certificates with these numbers change the {@linkplain Members members}; by default all may, except those of removed
-     * nodes. A number need not be that of a member. The leader checks it, so give it on all nodes. Needs {@link Security.Certificates}.
+     * Lets only the certificates with these numbers change the {@linkplain Members members}; by default all may, except
+     * those of removed nodes. A number need not be that of a member. The leader enforces this setting, so set it on all
+     * nodes. Needs {@link Security.Certificates}.
      */
     public ElectionBuilder membersChangedBy(int... numbers) {
         if (numbers.length == 0) {
@@ -300,23 +312,23 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets how nodes authenticate each other; default {@link Security#NONE}. The same kind on all nodes. */
+    /** Sets how nodes authenticate each other; default {@link Security#NONE}. All nodes must use the same kind. */
     public ElectionBuilder security(Security choice) {
         security = Objects.requireNonNull(choice, "security");
         return this;
     }
 
     /**
-     * Lets this node lead only while the application agrees. {@code check} is called at the start, and again a second after each
-     * answer. A check that takes more than 5 seconds, or throws, counts as {@link Eligibility#mustNotLead}.
+     * Lets this node lead only while the application agrees. {@code check} is called at the start, and again a second
+     * after each answer. A check that takes more than 5 seconds, or throws, counts as {@link Eligibility#mustNotLead}.
      *
      * <pre>{@code
      * .eligibleWhen(() -> database.isValid(1) ? Eligibility.eligible() : Eligibility.mustNotLead("no database"))
      * }</pre>
      *
-     * <p>The node is no candidate before the first answer, so a slow check makes a slow first election. {@link
-     * ElectionRequest.Eligible} counts too: one objection is enough. A node of many elections calls the check once for all of
-     * them.
+     * <p>The node is no candidate before the first answer, so a slow check makes a slow first election. Requests of the
+     * type {@link ElectionRequest.Eligible} also apply: the node is ineligible if either the check or a request says
+     * so. A node of many elections calls the check once for all of them.
      */
     public ElectionBuilder eligibleWhen(EligibilityCheck check) {
         return eligibleWhen(check, Callbacks.CHECK_INTERVAL, Callbacks.CHECK_TIMEOUT);
@@ -329,7 +341,7 @@ public final class ElectionBuilder {
      * @param atMost how long an answer may take
      */
     public ElectionBuilder eligibleWhen(EligibilityCheck check, Duration every, Duration atMost) {
-        callbacks.eligibleWhen(check, every, atMost);
+        callbacks.setEligibilityCheck(check, every, atMost);
         return this;
     }
 
@@ -385,12 +397,13 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gets the election's trace, one JSON object a line ({@code docs/simulator/trace-format.md}): every event that its kernel handled, and
-     * the effects. Called on the event loop, so it must return at once; {@code observe.TraceLog} writes a file.
+     * Sets the receiver of the election's trace, which has one JSON object per line
+     * ({@code docs/simulator/trace-format.md}): every event that its kernel handled, and the effects. Called on the
+     * event loop, so it must return at once; {@code observe.TraceLog} writes a file.
      */
     public ElectionBuilder trace(Consumer<String> lines) {
         singleElectionMethods.add("trace");
-        callbacks.trace(lines);
+        callbacks.setTrace(lines);
         return this;
     }
 
@@ -402,8 +415,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Leaves out the JVM warm-up. Otherwise, when a process without a lease store hears of its first leader, it {@linkplain
-     * ElectionControl#rehearse runs a few failovers} in the background: a JVM is several times slower at what it has never done.
+     * Disables the JVM warm-up. Otherwise, when a process without a lease store hears of its first leader, it
+     * {@linkplain ElectionControl#rehearse runs a few failovers} in the background, because a JVM runs code several
+     * times more slowly the first time.
      */
     public ElectionBuilder withoutWarmUp() {
         warmsUp = false;
@@ -427,26 +441,28 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not identify who requests a change");
         }
-        LocalElection single = new LocalElection("", config(), callbacks.copy(), List.copyOf(attachments));
-        return new Election(new SingleElectionNode(single, warmUp()), single);
+        LocalElection single = new LocalElection("", createConfig(), callbacks.copy(), List.copyOf(attachments));
+        return new Election(new SingleElectionNode(single, createWarmUpAction()), single);
     }
 
     /**
-     * Returns the members of a running cluster, for a program that is none of its nodes. Needs the {@link #peers} to ask and the {@link
-     * #security}; also the {@link #node} that the certificate names, if there is one.
+     * Returns a client that lists and changes the members of a running cluster, for a program that is not one of its
+     * nodes. Set {@link #peers} and {@link #security} first and, with a certificate, the {@link #node} number that the
+     * certificate names.
      *
-     * @throws IllegalArgumentException as {@link #build}
+     * @throws IllegalArgumentException if the settings are invalid; see {@link #build}
      */
     public Members members() {
         int first = peers.firstNumber();
-        return new Members(withPeers(first), NodeId.of(self == 0 ? first : self));
+        return new Members(createPeerConfig(first), NodeId.of(self == 0 ? first : self));
     }
 
     /**
-     * Builds a node for many named elections. Callbacks are set where an election is opened, and nothing can be attached. Priority and
-     * preemption policy are defaults for its elections; an eligibility check holds for all of them.
+     * Builds a node for many named elections. Callbacks are set where an election is opened, and nothing can be
+     * attached. Priority and preemption policy are defaults for its elections; an eligibility check holds for all of
+     * them.
      *
-     * @throws IllegalArgumentException as {@link #build}
+     * @throws IllegalArgumentException if the settings are invalid; see {@link #build}
      */
     public ElectionNode buildNode() {
         if (!singleElectionMethods.isEmpty()) {
@@ -454,25 +470,25 @@ public final class ElectionBuilder {
                     + ": not for a node of many elections (buildNode). Set callbacks on node.election(name);"
                     + " attachments need build()");
         }
-        ElectionConfig config = config();
+        ElectionConfig config = createConfig();
         callbacks.checkLevel(config.safety());
-        return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, warmUp()));
+        return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, createWarmUpAction()));
     }
 
     /**
      * Returns the action that starts the JVM warm-up. With a lease store there is none, because the store's latency
      * dominates a failover.
      */
-    private Consumer<BooleanSupplier> warmUp() {
+    private Consumer<BooleanSupplier> createWarmUpAction() {
         Algorithm chosen = algorithm;
         return warmsUp && store == null ? isRunning -> WarmUp.beginOnce(chosen, isRunning) : isRunning -> {};
     }
 
-    private ElectionConfig config() {
-        return store == null ? withMajority() : withLeaseStore();
+    private ElectionConfig createConfig() {
+        return store == null ? createMajorityConfig() : createLeaseStoreConfig();
     }
 
-    private ElectionConfig withMajority() {
+    private ElectionConfig createMajorityConfig() {
         check(self >= 1, "the id of this node is 1 or more, not " + self);
         check(
                 peers.isEmpty() || data != null || volatileData,
@@ -480,17 +496,17 @@ public final class ElectionBuilder {
         check(
                 peers.isEmpty() || data == null || !volatileData,
                 "a node has a data directory or is volatile, not both: remove one of the two settings");
-        return withPeers(self);
+        return createPeerConfig(self);
     }
 
-    private ElectionConfig withPeers(int number) {
-        Roster roster = peers.roster(number, role, priority);
+    private ElectionConfig createPeerConfig(int number) {
+        Roster roster = peers.createRoster(number, role, priority);
         Map<NodeId, String> addresses = peers.addresses();
         NodeId id = NodeId.of(number);
-        return config(id, roster, addresses, bind == null ? addresses.get(id) : bind);
+        return createConfig(id, roster, addresses, bind == null ? addresses.get(id) : bind);
     }
 
-    private ElectionConfig withLeaseStore() {
+    private ElectionConfig createLeaseStoreConfig() {
         check(self == 0, "node: the lease store gives each node its number; remove this setting");
         check(peers.isEmpty(), "peers: the candidates find each other in the lease store; remove this setting");
         check(
@@ -508,11 +524,11 @@ public final class ElectionBuilder {
         NodeId any = NodeId.of(1);
         String listens = bind == null ? "0.0.0.0:0" : bind;
         Roster alone = new Roster(List.of(new Roster.Member(any, Roster.Role.VOTER, 0)));
-        return config(any, alone, Map.of(any, listens), listens)
-                .named(priority == null ? 0 : priority, preemption, asksBeforeHandOff);
+        return createConfig(any, alone, Map.of(any, listens), listens)
+                .forNamedElection(priority == null ? 0 : priority, preemption, asksBeforeHandOff);
     }
 
-    private ElectionConfig config(NodeId id, Roster roster, Map<NodeId, String> addresses, String listensAt) {
+    private ElectionConfig createConfig(NodeId id, Roster roster, Map<NodeId, String> addresses, String listensAt) {
         return new ElectionConfig(
                 cluster,
                 id,

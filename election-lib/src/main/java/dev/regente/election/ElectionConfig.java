@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param safety the safety level
  * @param algorithm the algorithm that chooses candidates
  * @param heartbeat the time between two heartbeats of a leader
- * @param timeout a leader silent for this long is suspected
+ * @param timeout how long a node waits for a heartbeat before it suspects the leader
  * @param lease how long a voter supports a leader after a heartbeat; used at {@link Safety#LEASED}
  * @param driftPpm the bound of the clocks' error, in millionths
  * @param preemption whether a node of higher rank replaces a leader of lower rank
@@ -39,9 +39,9 @@ import org.jspecify.annotations.Nullable;
  * @param data the data directory; empty for a node that keeps nothing
  * @param insecure whether plaintext may leave this machine
  * @param security how nodes authenticate each other
- * @param clockTolerance wall clocks that differ by more than this are off
- * @param leaseStore confirms leaders; null if a majority of the voters does. With a lease store, the node gets its number
- *     at the start, and the roster contains only this node
+ * @param clockTolerance the largest difference between wall clocks that is not reported
+ * @param leaseStore the store that confirms leaders; null if a majority of the voters does. With a lease store, the
+ *     node gets its number at the start, and the roster contains only this node
  */
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that Javadoc can hide a constructor
 public record ElectionConfig(
@@ -85,7 +85,8 @@ public record ElectionConfig(
                 "a cluster name has 1 to 64 characters, none of them a control character");
         check(
                 roster.contains(self),
-                "node " + self.number() + " is not among the peers " + numbers(roster.ids()) + ": list this node too");
+                "node " + self.number() + " is not among the peers " + formatNumbers(roster.ids())
+                        + ": list this node too");
         Durations.check(heartbeat, "heartbeat");
         Durations.check(timeout, "timeout");
         Durations.check(lease, "lease");
@@ -93,7 +94,7 @@ public record ElectionConfig(
         check(
                 heartbeat.compareTo(MIN_HEARTBEAT) >= 0,
                 "the heartbeat (" + Durations.text(heartbeat) + ") must be at least " + Durations.text(MIN_HEARTBEAT));
-        Times times = times(heartbeat, timeout, lease, driftPpm);
+        Times times = createTimes(heartbeat, timeout, lease, driftPpm);
         settings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
         checkHoldDown(preemption, timeout, "timeout");
         if (safety == Safety.LEASED) {
@@ -215,15 +216,15 @@ public record ElectionConfig(
     }
 
     /** Returns the configuration for one named election on this node. */
-    ElectionConfig named(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
+    ElectionConfig forNamedElection(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
         check(leaseStore == null || priority != NEVER, "priority: " + ALL_MAY_LEAD);
         Roster.Member own = roster.member(self);
-        Roster ranked = roster.with(ranked(self, own.role(), priority));
-        return with(self, ranked, addresses, newPreemption, newAsksBeforeHandOff);
+        Roster ranked = roster.with(createMember(self, own.role(), priority));
+        return copyWith(self, ranked, addresses, newPreemption, newAsksBeforeHandOff);
     }
 
     /** Creates a member. A voter of priority {@link #NEVER} becomes a witness. */
-    static Roster.Member ranked(NodeId id, Roster.Role role, int priority) {
+    static Roster.Member createMember(NodeId id, Roster.Role role, int priority) {
         if (priority != NEVER) {
             return new Roster.Member(id, role, priority);
         }
@@ -245,13 +246,13 @@ public record ElectionConfig(
     }
 
     /** Returns a copy with the node number that the lease store has assigned. */
-    ElectionConfig numbered(NodeId id) {
+    ElectionConfig withNodeId(NodeId id) {
         Roster.Member own = roster.member(self);
         Roster only = new Roster(List.of(new Roster.Member(id, own.role(), own.priority())));
-        return with(id, only, Map.of(id, bind), preemption, asksBeforeHandOff);
+        return copyWith(id, only, Map.of(id, bind), preemption, asksBeforeHandOff);
     }
 
-    private ElectionConfig with(
+    private ElectionConfig copyWith(
             NodeId newSelf,
             Roster newRoster,
             Map<NodeId, String> newAddresses,
@@ -278,14 +279,14 @@ public record ElectionConfig(
                 leaseStore);
     }
 
-    static String numbers(List<NodeId> ids) {
+    static String formatNumbers(List<NodeId> ids) {
         return String.join(
                 ", ", ids.stream().map(id -> Integer.toString(id.number())).toList());
     }
 
     /**
-     * Rejects a hold-down that is not longer than {@code least}, because it could end before the node notices a
-     * failure.
+     * Rejects a hold-down (the time that a preferred node waits before it asks for leadership) that is not longer than
+     * {@code least}, because it could end before the node notices a failure.
      */
     private static void checkHoldDown(Preemption preemption, Duration least, String name) {
         PreemptionPolicy policy = preemption.toProtocol();
@@ -339,11 +340,11 @@ public record ElectionConfig(
     }
 
     ElectionSettings settings() {
-        Times times = times(heartbeat, timeout, lease, driftPpm);
+        Times times = createTimes(heartbeat, timeout, lease, driftPpm);
         return settings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
     }
 
-    private static Times times(Duration heartbeat, Duration timeout, Duration lease, long driftPpm) {
+    private static Times createTimes(Duration heartbeat, Duration timeout, Duration lease, long driftPpm) {
         return new Times(heartbeat.toNanos(), timeout.toNanos(), lease.toNanos(), driftPpm, MARGIN_NANOS);
     }
 

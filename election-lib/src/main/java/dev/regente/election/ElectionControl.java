@@ -30,23 +30,24 @@ public final class ElectionControl {
     }
 
     /**
-     * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about this long with
-     * each algorithm. The library does the same in the background when it hears of its first leader; call this to have it done before the
-     * start. Returns at most two seconds later than that, however busy the machine is.
+     * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about
+     * {@code duration} with each algorithm. The library does the same in the background when it hears of its first
+     * leader; call this to have it done before the start. The call returns at most two seconds late, however busy the
+     * machine is.
      *
-     * @return the number of leaderships; 0 if this machine is too busy, or has no loopback
+     * @return the number of leaders that were elected; 0 if this machine is too busy or has no loopback interface
      */
     public static int rehearse(Duration duration) {
         return WarmUp.runNow(duration);
     }
 
     /**
-     * Creates the data directory if it does not exist, and checks that it belongs to this node and is free. {@link
-     * Election#start} does the same; a server with files of its own there calls this first, so that it never changes those of
-     * another node.
+     * Prepares the data directory: creates it if it does not exist, and checks that it belongs to this node and that no
+     * other process uses it. {@link Election#start} does the same. A server that keeps its own files in the directory
+     * should call this first, so that it never changes the files of another node.
      *
      * @return whether this node has used this directory before; a failed start does not count
-     * @throws ElectionStartException as at the start
+     * @throws ElectionStartException if the check fails, with the message that {@link Election#start} would give
      */
     public boolean checkData() throws ElectionStartException {
         ElectionConfig config = local.config();
@@ -61,14 +62,14 @@ public final class ElectionControl {
     }
 
     /**
-     * Checks the keys or certificates, the addresses and the port of this node, as {@link Election#start} does. A server that
-     * prepares for long before it starts calls this first.
+     * Checks the keys or certificates, the addresses and the port of this node, as {@link Election#start} does. A
+     * server with a long initialization can call this first in order to fail early.
      *
-     * @throws ElectionStartException as at the start
+     * @throws ElectionStartException if the check fails, with the message that {@link Election#start} would give
      */
     public void checkNetwork() throws ElectionStartException {
         try {
-            Mesh.check(new NetworkSettings(local.config()).mesh(1, true, Map.of(), null));
+            Mesh.check(new NetworkSettings(local.config()).createMeshConfig(1, true, Map.of(), null));
         } catch (MeshException e) {
             throw new ElectionStartException(e);
         }
@@ -76,8 +77,8 @@ public final class ElectionControl {
 
     /**
      * Returns the earliest expiry in this node's certificate chain, including intermediate certificates and the
-     * authority. From then on new connections can be refused. Empty if the node has no certificate, or was not
-     * started.
+     * authority. From then on new connections can be refused. The result is empty if the node has no certificate, or
+     * was not started.
      */
     public Optional<Instant> certificateEnd() {
         ElectionDriver driver = local.last;
@@ -115,6 +116,6 @@ public final class ElectionControl {
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */
     public void isolate(boolean isolated) {
-        node.started().loop.isolate(isolated);
+        node.requireGeneration().loop.isolate(isolated);
     }
 }

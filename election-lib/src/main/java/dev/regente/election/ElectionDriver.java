@@ -38,8 +38,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the kernel of one election on one event loop: passes requests to the kernel, and the kernel's notices to the application. {@link
- * MajorityDriver} adds what only a majority of voters has.
+ * Drives the kernel of one election on one event loop: passes requests to the kernel, and the kernel's notices to the
+ * application. {@link MajorityDriver} adds the parts that only elections with voters need.
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
@@ -53,7 +53,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * The dependencies of a driver.
      *
      * @param name of the kernel and its channel
-     * @param term keeps the votes of this node
+     * @param term the store that keeps the votes of this node
      */
     record Dependencies(
             String name, ElectionConfig config, ElectionState state, List<Attachment<?>> attachments, Store term) {}
@@ -77,8 +77,8 @@ class ElectionDriver implements KernelSetup.Listener {
     /**
      * Creates the driver of a kernel that has not started.
      *
-     * @param kernelState explains the state of the kernel at a time
-     * @param voter the kernel again if a majority confirms leaders; else null
+     * @param kernelState returns the kernel's explanation of its state at a given time
+     * @param voter the same object as {@code kernel} if a majority confirms leaders, otherwise null
      */
     ElectionDriver(
             Dependencies parts,
@@ -95,10 +95,10 @@ class ElectionDriver implements KernelSetup.Listener {
                 : new ElectionMeter(callbacks.metrics, config.heartbeat().toNanos());
         Map<String, Store> stores = Map.of(TermRecord.STORE, parts.term());
         this.setup = new KernelSetup<>(
-                parts.name(), traced(parts.name(), kernel), new ElectionCodec(), stores, this, meter, voter);
+                parts.name(), wrapWithTracing(parts.name(), kernel), new ElectionCodec(), stores, this, meter, voter);
     }
 
-    private Kernel<ElectionMessage> traced(String name, Kernel<ElectionMessage> kernel) {
+    private Kernel<ElectionMessage> wrapWithTracing(String name, Kernel<ElectionMessage> kernel) {
         if (callbacks.trace == null) {
             return kernel;
         }
@@ -134,7 +134,7 @@ class ElectionDriver implements KernelSetup.Listener {
         this.onLeaderChanged = onLeaderChanged;
         objections = new Objections(checks, state::leads, this::ask);
         if (previous != null) {
-            objections.continueAfter(previous.objections);
+            objections.inheritRequestFrom(previous.objections);
         }
         attachments.forEach(attachment -> attachment.runOn(loop));
     }
@@ -143,8 +143,8 @@ class ElectionDriver implements KernelSetup.Listener {
     void acceptMemberChanges() {}
 
     /** Starts the election of a single-election node. Called on the event loop, before the kernel starts. */
-    void started() {
-        state.started(NanoClock.nanos());
+    void onStarted() {
+        state.onStarted(NanoClock.nanos());
         // This runs after the kernel has started but before its first write is durable, so before the node can become
         // a candidate.
         loop.run(objections::start);
@@ -193,13 +193,13 @@ class ElectionDriver implements KernelSetup.Listener {
 
     private Ask translate(ElectionRequest request) {
         Ask ask = request.toAsk();
-        return ask instanceof ElectionAsk.Eligible eligible ? objections.requested(eligible) : ask;
+        return ask instanceof ElectionAsk.Eligible eligible ? objections.applyRequest(eligible) : ask;
     }
 
     /** Gives up a leadership whose {@code onElected} has failed. */
-    void giveUp(Lead lead, Duration pause) {
+    void stepDownAfterFailedCallback(Lead lead, Duration pause) {
         loop.run(() -> {
-            // a later lead has its own onElected call, and must not end here
+            // A later leadership has its own onElected call, and must not be ended by this failure.
             if (state.leads(lead)) {
                 LOG.warn(
                         "{} gives up its {} because onElected failed, and will not be a candidate for {}",
@@ -238,7 +238,7 @@ class ElectionDriver implements KernelSetup.Listener {
         return answer;
     }
 
-    // --- calls of the kernel's host, on the loop
+    // --- callbacks from the kernel's host, on the event loop
 
     @Override
     public void published(Notice notice, long nanos) {
@@ -248,20 +248,20 @@ class ElectionDriver implements KernelSetup.Listener {
             }
             return;
         }
-        ElectionEvent event = state.published(notice, nanos);
+        ElectionEvent event = state.onNotice(notice, nanos);
         if (notice instanceof ElectionNotice.Elected) {
-            objections.elected();
+            objections.onElected();
         } else if (notice instanceof ElectionNotice.LeaderChanged) {
             onLeaderChanged.run();
         }
         if (event != null) {
-            attachments.forEach(attachment -> attachment.pass(event));
+            attachments.forEach(attachment -> attachment.forwardEvent(event));
         }
     }
 
     @Override
     public void explained(Explanation explanation, long nanos) {
-        state.explained(explanation, nanos);
+        state.onExplanation(explanation, nanos);
     }
 
     @Override
@@ -269,7 +269,7 @@ class ElectionDriver implements KernelSetup.Listener {
         try {
             services.remove(peer);
             Service.parse(profile).ifPresent(service -> services.put(peer, service));
-            ask(new ElectionAsk.Learn(NetworkSettings.member(peer, profile)));
+            ask(new ElectionAsk.Learn(NetworkSettings.parseProfile(peer, profile)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             LOG.warn(
                     "{}: cannot read the role and priority that {} sent. Check that both nodes run compatible versions",
@@ -295,12 +295,12 @@ class ElectionDriver implements KernelSetup.Listener {
 
     // --- queries, on the loop
 
-    /** Says why this voter is non-voting; empty if it votes, or if this kind of election has no voters. */
-    Optional<String> whyNonVoting() {
+    /** Returns why this voter is non-voting; empty if it votes, or if this kind of election has no voters. */
+    Optional<String> nonVotingReason() {
         return Optional.empty();
     }
 
-    /** Whether this node has left the election because its record cannot be written. */
+    /** Whether this node has left the election because its votes cannot be written. */
     boolean isHalted() {
         return false;
     }
@@ -313,17 +313,17 @@ class ElectionDriver implements KernelSetup.Listener {
     Explanation explain() {
         Map<NodeId, String> links = host.links();
         Explanation answer = explainConfirmation(kernelState.apply(NanoClock.nanos()), links);
-        answer = with(
+        answer = addIfPresent(
                 answer, "clocks", loop.compareClocks(config.clockTolerance()).problem());
-        answer = with(answer, "tooSlow", slowness());
-        answer = with(answer, "onElectedFailed", Optional.ofNullable(callbacks.electedFailure()));
+        answer = addIfPresent(answer, "tooSlow", slowness());
+        answer = addIfPresent(answer, "onElectedFailed", Optional.ofNullable(callbacks.electedFailure()));
         for (Map.Entry<NodeId, String> link : links.entrySet()) {
             answer = answer.with(link.getKey().toString(), link.getValue());
         }
         return answer;
     }
 
-    private static Explanation with(Explanation explanation, String name, Optional<String> value) {
+    private static Explanation addIfPresent(Explanation explanation, String name, Optional<String> value) {
         return value.map(text -> explanation.with(name, text)).orElse(explanation);
     }
 }

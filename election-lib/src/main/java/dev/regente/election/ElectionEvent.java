@@ -8,15 +8,15 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event of the election on this node. All events come in one order; {@link Kind#ELECTED} and {@link Kind#REVOKED} alternate,
- * and each pair has one token.
+ * An event of the election on this node. All events come in one order; {@link Kind#ELECTED} and {@link Kind#REVOKED}
+ * alternate, and each pair has one token.
  *
  * @param kind the kind of event
  * @param node the leader, peer or target; null if none
  * @param term the leader's term, or the token; 0 if none
  * @param hearsay whether this node knows the leader only through other nodes
- * @param reason a few hyphenated words; may be empty
- * @param explanation of {@link Kind#EXPLAIN}, else null
+ * @param reason a short code for the cause, such as {@code quorum-lost}; may be empty
+ * @param explanation the explanation of a {@link Kind#EXPLAIN} event; null for other kinds
  * @param nanos this process's monotonic clock at the event
  * @param wallMillis the wall clock at the event, for display only
  */
@@ -32,7 +32,7 @@ public record ElectionEvent(
 
     /** The kinds of events. */
     public enum Kind {
-        /** The node runs. */
+        /** The node has started. */
         STARTED,
         /** A peer is suspected to have failed. */
         SUSPECT,
@@ -57,8 +57,8 @@ public record ElectionEvent(
     }
 
     /**
-     * Returns the event for a notice of the election's kernel; null if there is none. For simulations, which run that kernel
-     * themselves.
+     * Returns the event for a notice of the election's kernel; null if there is none. This is meant for simulations,
+     * which run that kernel themselves.
      */
     public static @Nullable ElectionEvent of(Notice notice, NodeId self, long nanos, long wallMillis) {
         if (notice instanceof ElectionNotice.Suspected it) {

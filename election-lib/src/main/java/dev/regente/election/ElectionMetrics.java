@@ -17,8 +17,8 @@ public interface ElectionMetrics {
     /**
      * Called when this node no longer knows a leader, which is when an election begins from its point of view.
      *
-     * @param cause {@code start}, or the reason for the end of the last lead, as in {@link ElectionEvent#reason}: {@code
-     *     silent}, {@code connection-closed}, {@code released}, {@code handed-off}, {@code quorum-lost} ...
+     * @param cause {@code start}, or the reason for the end of the last leadership, as in {@link ElectionEvent#reason}:
+     *     {@code silent}, {@code connection-closed}, {@code released}, {@code handed-off}, {@code quorum-lost} ...
      */
     default void electionBegan(String cause) {}
 
@@ -32,26 +32,29 @@ public interface ElectionMetrics {
     default void revoked(RevokeReason reason, long tenureNanos) {}
 
     /**
-     * A majority acknowledged a round of this leader.
+     * Called when a majority has acknowledged this leader's heartbeats, which extends its leadership.
      *
      * @param slackNanos how much of the leadership was left at that moment: near zero means that it nearly ran out
      */
     default void leadExtended(long slackNanos) {}
 
-    /** A record of the election became durable {@code nanos} after the request. Most of that is one fsync. */
+    /**
+     * Called when a write of this node's votes has reached the disk, {@code nanos} after it was requested. Most of that
+     * time is one fsync.
+     */
     default void recordDurable(long nanos) {}
 
     /** Reports the round-trip time of a heartbeat of this leader, including the peer's disk write if it needed one. */
     default void echo(int peer, long nanos) {}
 
-    /** The leader was heard again, after {@code count} heartbeats did not come in time. */
+    /** Called when a heartbeat of the leader arrives after {@code count} heartbeats were missed. */
     default void heartbeatsMissed(int leader, long count) {}
 
-    /** A timer of this node fired so late that the process, or the machine, must have been paused. */
+    /** Called when a timer fired so late that the process or the machine must have been paused. */
     default void paused(long nanos) {}
 
     /**
-     * A callback of the application threw something.
+     * Called when a callback of the application has thrown an exception.
      *
      * @param callback {@code onElected}, {@code onRevoked}, {@code onLeaderChanged} or {@code listener}
      */

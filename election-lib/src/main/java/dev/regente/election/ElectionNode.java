@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node that takes part in many elections of its cluster at once, each with a name. With one election for each duty, the duties
- * of a cluster can be spread over its nodes.
+ * A node that takes part in many elections of its cluster at once, each with a name. With one election for each task,
+ * the tasks of a cluster can be spread over its nodes.
  *
  * <pre>{@code
  * try (ElectionNode node = Election.builder("orders")
@@ -25,12 +25,13 @@ import java.util.Optional;
  * }
  * }</pre>
  *
- * <p>All elections share the node's connections, its heartbeat, its disk writes and its callback thread; each has a kernel,
- * a record of votes, a leadership and a token of its own, and the end or failure of one does not affect the others. An election may be
- * opened at any time and on the nodes in any order: a node on which it is not open counts as down.
+ * <p>All elections share the node's connections, its heartbeat, its disk writes and its callback thread; each has a
+ * kernel, a record of votes, a leadership and a token of its own, and the end or failure of one does not affect the
+ * others. An election may be opened at any time and on the nodes in any order: a node on which it is not open counts as
+ * down.
  *
- * <p>All elections have the cluster, peers, safety level, algorithm and times of the node; each has its own priority and
- * preemption policy. Thread-safe.
+ * <p>All elections have the cluster, peers, safety level, algorithm and times of the node; each has its own priority
+ * and preemption policy. Thread-safe.
  */
 public final class ElectionNode implements AutoCloseable {
     /** The most elections that are open on one node at one time. */
@@ -43,11 +44,11 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Opens the data directory, listens and connects. Elections are opened after that. Only one call may succeed, and none
-     * after {@link #close}; after a failure it may be called again.
+     * Opens the data directory, listens and connects. Elections are opened after that. Only one call may succeed, and
+     * none after {@link #close}; after a failure it may be called again.
      *
      * @return this
-     * @throws ElectionStartException if the node cannot start; nothing of it is left running
+     * @throws ElectionStartException if the node cannot start; no thread or socket is left open
      */
     public ElectionNode start() throws ElectionStartException {
         node.start();
@@ -57,7 +58,8 @@ public final class ElectionNode implements AutoCloseable {
     /**
      * Returns a builder for this node's part in an election.
      *
-     * @param name the same on all nodes; 1 to 64 characters, none of them a control character
+     * @param name the name of the election, which must be the same on all nodes: 1 to 64 characters, none of them a
+     *     control character
      */
     public NamedElectionBuilder election(String name) {
         if (name.isEmpty() || name.length() > 64 || name.chars().anyMatch(Character::isISOControl)) {
@@ -73,9 +75,9 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Explains whether this node takes part: {@code runs}; or {@code halted} with the elections whose disk cannot be written,
-     * {@code does-not-answer} if the event loop does not answer within a second, {@code callback-stuck}, {@code stopped} or {@code
-     * not-started}.
+     * Explains the state of this node. The key of the result is {@code runs}, {@code halted} (with the elections whose
+     * votes cannot be stored), {@code does-not-answer} (the event loop did not answer within a second),
+     * {@code callback-stuck}, {@code stopped} or {@code not-started}.
      */
     public Explanation explain() {
         List<LocalElection> all = node.elections();
@@ -93,8 +95,8 @@ public final class ElectionNode implements AutoCloseable {
     }
 
     /**
-     * Sends a request to every election that is open here, such as {@link ElectionRequest.Replace} after a lost disk. Returns
-     * false if the node does not run.
+     * Sends a request to every election that is open on this node, such as {@link ElectionRequest.Replace} after a lost
+     * disk. Returns false if the node does not run.
      */
     public boolean request(ElectionRequest request) {
         boolean all = isRunning();
@@ -104,12 +106,12 @@ public final class ElectionNode implements AutoCloseable {
         return all;
     }
 
-    /** Returns the election that is open here under this name. */
+    /** Returns the election that is open on this node under this name. */
     public Optional<Election> find(String name) {
         return node.find(name);
     }
 
-    /** Returns all elections that are open here, in the order of their names. */
+    /** Returns all elections that are open on this node, in the order of their names. */
     public List<Election> elections() {
         return node.handles();
     }
@@ -121,17 +123,17 @@ public final class ElectionNode implements AutoCloseable {
 
     /** Returns the port on which this node listens. */
     public int port() {
-        return node.started().loop.port();
+        return node.requireGeneration().loop.port();
     }
 
     /** Returns the state of each peer's connection: {@code connected}, or why it is not. Empty if the node does not run. */
     public Map<NodeId, String> links() {
-        return node.started().loop.links();
+        return node.requireGeneration().loop.links();
     }
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */
     public void isolate(boolean isolated) {
-        node.started().loop.isolate(isolated);
+        node.requireGeneration().loop.isolate(isolated);
     }
 
     /** Releases every leadership of this node at once, and stops, as {@link Election#close} does for one. */

@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 /** A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by an attached kernel ({@link Attachment}). */
 public sealed interface ElectionRequest {
 
-    /** Returns this request as the election's kernel gets it. For simulations, which run that kernel themselves. */
+    /**
+     * Returns this request as the election's kernel gets it. This is meant for simulations, which run that kernel
+     * themselves.
+     */
     default Ask toAsk() {
         if (this instanceof HandOff it) {
             return new ElectionAsk.HandOff(it.target());
@@ -29,16 +32,16 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Transfers the leadership; also the consent to {@link ElectionEvent.Kind#HAND_OFF_WANTED}.
+     * Transfers the leadership. This request also approves a {@link ElectionEvent.Kind#HAND_OFF_WANTED} event.
      *
-     * @param target null for the best follower
+     * @param target the node that is to take over, or null to choose the best follower
      */
     record HandOff(@Nullable NodeId target) implements ElectionRequest {}
 
     /**
      * Declines the leadership transfer that {@link ElectionEvent.Kind#HAND_OFF_WANTED} has asked for.
      *
-     * @param target null for nobody, which has no effect
+     * @param target the node whose request is declined; if null, the request has no effect
      */
     record DeclineHandOff(@Nullable NodeId target, @Nullable String reason) implements ElectionRequest {
         /** Replaces a missing reason by an empty one. */
@@ -53,7 +56,7 @@ public sealed interface ElectionRequest {
         }
     }
 
-    /** Gives up the leadership, if this node has it. The node is then no candidate for this long. */
+    /** Gives up the leadership, if this node has it. The node is then not a candidate for {@code duration}. */
     record StepDown(Duration duration, @Nullable String reason) implements ElectionRequest {
         /** Refuses a negative duration. */
         public StepDown {
@@ -71,10 +74,10 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Sets whether this node may be a candidate; it may at the start. A leader that becomes ineligible goes on leading until it
-     * steps down.
+     * Sets whether this node may be a candidate; it may at the start. A leader that becomes ineligible goes on leading
+     * until it steps down.
      *
-     * @param reason in a few words, for {@link Election#explain}
+     * @param reason a short reason, which {@link Election#explain} shows
      */
     record Eligible(boolean eligible, @Nullable String reason) implements ElectionRequest {
         /** Keeps the first line of the reason, as {@link Eligibility} does. */
@@ -91,7 +94,7 @@ public sealed interface ElectionRequest {
         }
     }
 
-    /** Requires that the next term is above this one. */
+    /** Requires that the next term is greater than {@code term}. */
     record TermFloor(long term) implements ElectionRequest {
         /** Refuses a number that is not a term. */
         public TermFloor {
@@ -100,10 +103,11 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Declares that the old disk of this node is lost for good, and that its current, new disk replaces it. Without
-     * this request, a new disk under a known id does not vote.
+     * Declares that the old data directory of this node is lost for good, and that its new one replaces it. Without
+     * this request, a known node with a new data directory does not vote.
      *
-     * @param force whether a majority's records are enough; then a vote that only the missing nodes know of may be broken
+     * @param force whether to vote again after hearing from only a majority of the voters. The node may then contradict
+     *     an earlier vote that only the missing voters know of
      */
     record Replace(boolean force) implements ElectionRequest {}
 }

@@ -37,9 +37,9 @@ public final class ElectionStartException extends Exception {
     }
 
     /**
-     * Whether the same start may succeed later although nobody changes the configuration: the port or the data directory is in use,
-     * the address or the name of this machine is not there yet, or the disk is full or fails. A server ends with a status after
-     * which its supervisor starts it again.
+     * Whether the same start may succeed later although nobody changes the configuration: the port or the data
+     * directory is in use, the address or the name of this machine is not available yet, or the disk is full or fails.
+     * In that case a server should exit with a status that makes its supervisor restart it.
      */
     public boolean isTemporary() {
         return temporary;

@@ -85,7 +85,7 @@ final class ElectionState {
         return current != null && current.lead().isValid() ? current.lead() : null;
     }
 
-    /** Returns the known leader: this node exactly while {@link #validLead} returns a leadership. */
+    /** Returns the known leader. The result names this node if and only if {@link #validLead} returns a leadership. */
     Leadership leadership() {
         OwnLeadership current = ownLead;
         if (current != null && current.lead().isValid()) {
@@ -110,11 +110,11 @@ final class ElectionState {
         }
     }
 
-    /** Resets this state for a new generation. Called before that generation's event loop starts. */
-    void join(NodeId number, CallbackThread callbackThread) {
+    /** Resets this state for a new {@link Generation}. Called before that generation's event loop starts. */
+    void resetForStart(NodeId number, CallbackThread callbackThread) {
         self = number;
         if (thread == null) {
-            leaseEnd = callbackThread.timer(this::watchLease);
+            leaseEnd = callbackThread.timer(this::revokeIfLeaseExpired);
         }
         thread = callbackThread;
         ownLead = null;
@@ -134,7 +134,7 @@ final class ElectionState {
             OwnLeadership current = ownLead;
             if (current != null) {
                 current.lead().end();
-                thread.add("onRevoked", revocation(current.lead(), RevokeReason.CLOSED));
+                thread.add("onRevoked", createRevocationOnce(current.lead(), RevokeReason.CLOSED));
             }
             changed.notifyAll();
         }
@@ -160,7 +160,7 @@ final class ElectionState {
 
     /** Why the node stopped by itself, or null. */
     @Nullable
-    String stopped() {
+    String stopReason() {
         return stopped;
     }
 
@@ -185,7 +185,7 @@ final class ElectionState {
                         .with("latelyMillisAgo", Math.max(0, (nowNanos - last.nanos()) / 1_000_000));
     }
 
-    void started(long nanos) {
+    void onStarted(long nanos) {
         callbacks.metrics.electionBegan("start");
         publish(ElectionEvent.Kind.STARTED, 0, "", nanos);
     }
@@ -214,16 +214,19 @@ final class ElectionState {
         return lead;
     }
 
-    /** Handles any other notice of the kernel. Returns its event, or null if there is none. */
+    /**
+     * Handles a notice of the kernel, other than the extension of a leadership. Returns its event, or null if there is
+     * none.
+     */
     @Nullable
-    ElectionEvent published(Notice notice, long nanos) {
+    ElectionEvent onNotice(Notice notice, long nanos) {
         ElectionEvent event = ElectionEvent.of(notice, self, nanos, System.currentTimeMillis());
         if (notice instanceof ElectionNotice.Elected it) {
-            elected(it.token(), nanos);
+            onElected(it.token(), nanos);
         } else if (notice instanceof ElectionNotice.Revoked it) {
-            revoked(RevokeReason.valueOf(it.reason().name()), nanos);
+            onRevoked(RevokeReason.valueOf(it.reason().name()), nanos);
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {
-            leaderChanged(it, event);
+            onLeaderChanged(it, event);
         } else if (notice instanceof ElectionNotice.HandOffEnded it) {
             lastHandOff = new HandOffResult(it.done(), it.target(), it.reason());
         }
@@ -233,14 +236,14 @@ final class ElectionState {
         return event;
     }
 
-    private void elected(long token, long nanos) {
+    private void onElected(long token, long nanos) {
         OwnLeadership current = ownLead;
         // Kernels publish the expiry time of a leadership before they announce it. If there was none, the leadership
         // has expired already.
         Lead lead = current != null && current.lead().tokenOrZero() == token ? current.lead() : begin(token, nanos);
-        Runnable revoke = thread.prepare("onRevoked", revocation(lead, RevokeReason.BROKEN));
+        Runnable revoke = thread.prepare("onRevoked", createRevocationOnce(lead, RevokeReason.BROKEN));
         callbacks.metrics.elected(token);
-        call("onElected", countingFailures("onElected", () -> {
+        queueCallback("onElected", withFailureCounting("onElected", () -> {
             deliveredLead = lead;
             try {
                 callbacks.callElected(lead, giveUp);
@@ -248,14 +251,15 @@ final class ElectionState {
                 leaseEnd.start(0);
             }
         }));
-        // Set these only after call(), which may run out of memory: onRevoked must follow if and only if onElected was
+        // Set these only after queueCallback(), which may run out of memory: onRevoked must follow if and only if
+        // onElected was
         // queued.
         announcedLead = lead;
         announcedNanos = nanos;
         revokeAfterFailure = revoke;
     }
 
-    private void revoked(RevokeReason reason, long nanos) {
+    private void onRevoked(RevokeReason reason, long nanos) {
         Lead ended = announcedLead;
         if (ended == null) {
             return;
@@ -264,14 +268,14 @@ final class ElectionState {
         if (ownLead != null && ownLead.lead() == ended) {
             ownLead = null;
         }
-        thread.add("onRevoked", revocation(ended, reason));
+        thread.add("onRevoked", createRevocationOnce(ended, reason));
         announcedLead = null;
         revokeAfterFailure = null;
         // last, because the application's metrics may block
         callbacks.metrics.revoked(reason, nanos - announcedNanos);
     }
 
-    private void leaderChanged(ElectionNotice.LeaderChanged change, ElectionEvent event) {
+    private void onLeaderChanged(ElectionNotice.LeaderChanged change, ElectionEvent event) {
         Leadership now = new Leadership(
                 Optional.ofNullable(change.leader()),
                 change.term(),
@@ -285,10 +289,11 @@ final class ElectionState {
         if (change.leader() == null) {
             callbacks.metrics.electionBegan(change.reason());
         }
-        call("onLeaderChanged", countingFailures("onLeaderChanged", () -> callbacks.leaderChanged.accept(now)));
+        queueCallback(
+                "onLeaderChanged", withFailureCounting("onLeaderChanged", () -> callbacks.leaderChanged.accept(now)));
     }
 
-    void explained(Explanation explanation, long nanos) {
+    void onExplanation(Explanation explanation, long nanos) {
         lastExplanation = new DatedExplanation(explanation, nanos);
         ElectionEvent event = new ElectionEvent(
                 ElectionEvent.Kind.EXPLAIN,
@@ -299,7 +304,7 @@ final class ElectionState {
                 explanation,
                 nanos,
                 System.currentTimeMillis());
-        callIfIdle("listener", () -> callbacks.listener.accept(event));
+        queueCallbackIfIdle("listener", () -> callbacks.listener.accept(event));
     }
 
     /** Returns the result of a leadership transfer, which the kernel decides during {@code ask}. */
@@ -313,7 +318,7 @@ final class ElectionState {
     }
 
     /** Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
-    void suspend() {
+    void endLeadershipNow() {
         OwnLeadership current = ownLead;
         if (current != null) {
             current.lead().end();
@@ -328,12 +333,12 @@ final class ElectionState {
     }
 
     /**
-     * Ends the leadership, because the node has stopped by itself. May be called again if it has failed.
+     * Ends the leadership, because the node has stopped by itself. This method may be called again if it throws.
      *
      * @param startsAgain whether another generation follows
      */
-    void broken(String reason, boolean startsAgain, long nanos) {
-        suspend();
+    void onNodeFailure(String reason, boolean startsAgain, long nanos) {
+        endLeadershipNow();
         stopped = startsAgain ? reason + "; it starts again" : reason;
         if (publishedToken != NO_TOKEN) {
             publish(ElectionEvent.Kind.REVOKED, publishedToken, ElectionEvent.toHyphenated(RevokeReason.BROKEN), nanos);
@@ -350,17 +355,17 @@ final class ElectionState {
 
     // --- callbacks
 
-    /** Queues a callback, which has this name in the log. */
-    void call(String name, Runnable callback) {
-        thread.add(name, unlessDropped(callback));
+    /** Queues a callback. {@code name} identifies it in the log. */
+    void queueCallback(String name, Runnable callback) {
+        thread.add(name, skipAfterClose(callback));
     }
 
     /** Queues a callback, or drops it if many are queued. */
-    void callIfIdle(String name, Runnable callback) {
-        thread.addOptional(name, unlessDropped(callback));
+    void queueCallbackIfIdle(String name, Runnable callback) {
+        thread.addOptional(name, skipAfterClose(callback));
     }
 
-    private Runnable unlessDropped(Runnable callback) {
+    private Runnable skipAfterClose(Runnable callback) {
         return () -> {
             if (!dropsCallbacks) {
                 callback.run();
@@ -372,7 +377,7 @@ final class ElectionState {
      * Queues {@code onRevoked} when the lease has expired, without relying on the event loop, which may be blocked. If
      * the leadership ends earlier, the event loop reports that with the reason. Runs on the callback thread.
      */
-    private void watchLease() {
+    private void revokeIfLeaseExpired() {
         Lead lead = deliveredLead;
         if (lead == null || !lead.hasToken()) {
             return; // the level classic has no lease
@@ -381,13 +386,15 @@ final class ElectionState {
         if (left > 0) {
             leaseEnd.start(left);
         } else {
-            thread.add("onRevoked", revocation(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));
+            thread.add(
+                    "onRevoked",
+                    createRevocationOnce(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));
         }
     }
 
     /** Returns a callback that calls {@code onRevoked}, unless an earlier one has done so for this lead. */
-    private Runnable revocation(Lead lead, RevokeReason reason) {
-        Runnable call = countingFailures("onRevoked", callbacks.revocation(lead, reason));
+    private Runnable createRevocationOnce(Lead lead, RevokeReason reason) {
+        Runnable call = withFailureCounting("onRevoked", callbacks.createRevocationTask(lead, reason));
         return () -> {
             if (deliveredLead == lead) {
                 try {
@@ -407,7 +414,7 @@ final class ElectionState {
     private void publish(ElectionEvent event) {
         boolean begins = event.kind() == ElectionEvent.Kind.ELECTED;
         boolean ends = event.kind() == ElectionEvent.Kind.REVOKED;
-        thread.add("listener", countingFailures("listener", () -> {
+        thread.add("listener", withFailureCounting("listener", () -> {
             if (ends ? isRevokedEventPending : !dropsCallbacks) {
                 isRevokedEventPending = begins || (isRevokedEventPending && !ends);
                 callbacks.listener.accept(event);
@@ -419,7 +426,7 @@ final class ElectionState {
     }
 
     /** Wraps a callback so that its exceptions are counted in the metrics. */
-    private Runnable countingFailures(String name, Runnable callback) {
+    private Runnable withFailureCounting(String name, Runnable callback) {
         return () -> {
             try {
                 callback.run();

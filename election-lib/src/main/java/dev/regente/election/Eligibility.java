@@ -13,9 +13,12 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
 
     /** The three possible results of a check. */
     public enum Verdict {
-        /** This node may be elected, and lead. */
+        /** Means that this node may be elected and may lead. */
         ELIGIBLE,
-        /** This node is not elected, and no leader transfers the leadership to it. If it leads already, it goes on. */
+        /**
+         * This node is not elected, and no leader transfers the leadership to it. If it already leads, it keeps
+         * leading.
+         */
         NOT_ELIGIBLE,
         /** This node is not elected. If it leads already, it gives up the leadership at once, so that another node can take over. */
         MUST_NOT_LEAD
@@ -34,19 +37,22 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
         return reason;
     }
 
-    /** This node may be elected, and lead. */
+    /** Means that this node may be elected and may lead. */
     public static Eligibility eligible() {
         return ELIGIBLE;
     }
 
-    /** This node would lead badly, for instance with a cold cache, and should not be elected. If it leads, it goes on. */
+    /**
+     * Returns the result for a node that should not be elected, for instance because its cache is cold. If the node
+     * already leads, it keeps leading.
+     */
     public static Eligibility notEligible(@Nullable String reason) {
         return new Eligibility(Verdict.NOT_ELIGIBLE, reason);
     }
 
     /**
-     * This node cannot do a leader's work, for instance without its database. If it leads, it gives up the leadership, even if no other
-     * node can take over.
+     * Returns the result for a node that cannot do a leader's work, for instance without its database. If it leads, it
+     * gives up the leadership, even if no other node can take over.
      */
     public static Eligibility mustNotLead(@Nullable String reason) {
         return new Eligibility(Verdict.MUST_NOT_LEAD, reason);

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Ports for nodes that all run on one machine.
+ * Finds free ports for nodes that all run on one machine.
  *
  * @deprecated use {@code dev.regente.kit.FreePorts} of the test kit
  */
@@ -23,7 +23,8 @@ public final class FreePorts {
     }
 
     /**
-     * Nodes 1 to {@code count}, as {@link ElectionBuilder#peers(String)} takes them: {@code 1=127.0.0.1:20481,2=...}
+     * Returns a list of the nodes 1 to {@code count} on free ports, as {@link ElectionBuilder#peers(String)} takes
+     * them: {@code 1=127.0.0.1:20481,2=...}
      *
      * @throws IOException if there are not enough free ports
      */

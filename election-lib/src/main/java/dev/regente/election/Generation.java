@@ -38,10 +38,10 @@ final class Generation implements NodeLoop.Owner {
         /** Whether another generation follows if this one fails. */
         boolean canRestart();
 
-        /** An election has heard of another leader. */
-        void leaderChanged();
+        /** Called when an election has learned of a new leader. */
+        void onLeaderChanged();
 
-        /** This generation has ended. May block. */
+        /** Called when the generation has ended. May block. */
         void ended(Generation ended, boolean hasFailed);
     }
 
@@ -59,7 +59,7 @@ final class Generation implements NodeLoop.Owner {
 
     private StoreLink store = StoreLink.NONE;
     private CheckThreads checkThreads;
-    /** The port of the generation that has failed; 0 for the configured one. */
+    /** The port on which the failed previous generation listened; 0 to use the configured port. */
     private int port;
 
     /** Whether a file of the data directory was deleted while this generation ran. */
@@ -72,9 +72,10 @@ final class Generation implements NodeLoop.Owner {
     }
 
     /**
-     * Opens the data directory, or becomes a candidate of the lease store. Blocks.
+     * Opens the data directory, or registers this node as a candidate in the lease store. Blocks.
      *
-     * @param keepsPort whether to listen where the previous generation did: the system may have chosen the port, and peers know it
+     * @param keepsPort whether to listen where the previous generation did: the system may have chosen the port, and
+     *     peers know it
      */
     void open(@Nullable Generation previous, boolean keepsPort) throws StorageException, RegistrationException {
         port = keepsPort ? previous.loop.port() : 0;
@@ -83,12 +84,12 @@ final class Generation implements NodeLoop.Owner {
             storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
             CandidateRegistration candidate = join(config, storage.identity());
             store = new StoreThread("regente-" + candidate.id() + "-database", candidate);
-            config = config.numbered(candidate.id());
+            config = config.withNodeId(candidate.id());
         } else if (previous != null && config.data().isEmpty()) {
             storage = previous.storage; // its votes are in memory
         } else {
             if (previous != null && (keepsPort || previous.hasLostFile)) {
-                previous.refuseIfDeleted();
+                previous.throwIfDirectoryDeleted();
             }
             storage = NodeStorage.open(config.data(), config.cluster(), config.self());
         }
@@ -99,7 +100,7 @@ final class Generation implements NodeLoop.Owner {
      * Throws if the data directory was deleted. The next generation must not create it again, because a node with an
      * empty directory could issue a token twice.
      */
-    private void refuseIfDeleted() throws StorageException {
+    private void throwIfDirectoryDeleted() throws StorageException {
         Optional<Path> missing = storage.findDeletedFile().filter(Files::notExists);
         if (missing.isPresent()) {
             throw new StorageException(
@@ -108,17 +109,20 @@ final class Generation implements NodeLoop.Owner {
         }
     }
 
-    /** Becomes a candidate of the lease store of this configuration. Blocks. */
+    /** Registers this node as a candidate in the configured lease store. Blocks. */
     static CandidateRegistration join(ElectionConfig config, long identity) throws RegistrationException {
         String facts = new NetworkSettings(config)
-                .facts().entrySet().stream()
+                .sharedSettings().entrySet().stream()
                         .map(fact -> fact.getKey() + " " + fact.getValue())
                         .collect(Collectors.joining(", "));
         boolean hasOwnKey = config.security() instanceof Security.SharedKey;
         return CandidateRegistration.join(config.leaseStore(), config.cluster(), identity, facts, hasOwnKey);
     }
 
-    /** Creates the event loop and opens the port, but starts no thread. Blocks. The start of the loop or {@link #abandon} must follow. */
+    /**
+     * Creates the event loop and opens the port, but starts no thread. Blocks. The caller must then either start the
+     * loop or call {@link #abandon}.
+     */
     void listen(MeshConfig network, List<KernelSetup<?>> kernels, NodeLoop.@Nullable Sharing sharing)
             throws MeshException {
         loop = new NodeLoop(port == 0 ? network : network.withPort(port), kernels, sharing, store, this, callbacks);
@@ -131,27 +135,27 @@ final class Generation implements NodeLoop.Owner {
     }
 
     /** Adds an eligibility check that holds for all elections. */
-    void shareCheck(EligibilityWatch.Check check) {
-        sharedChecks.add(watch(config.self().toString(), check));
+    void addSharedCheck(EligibilityWatch.Check check) {
+        sharedChecks.add(createEligibilityWatch(config.self().toString(), check));
     }
 
-    /** Runs an election with this driver from now on, and makes it the one that the application sees. */
+    /** Connects an election to its new driver, which then answers the application's queries. */
     void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
         // an observer needs its checks, because it may get a vote later
         if (driver.config.roster().member(config.self()).role() != Roster.Role.WITNESS) {
             checks.addAll(sharedChecks);
             if (election.state.callbacks.check != null) {
-                checks.add(watch(logName, election.state.callbacks.check));
+                checks.add(createEligibilityWatch(logName, election.state.callbacks.check));
             }
         }
-        driver.bind(loop, host, checks, node::leaderChanged, election.last);
+        driver.bind(loop, host, checks, node::onLeaderChanged, election.last);
         election.last = driver;
-        election.state.join(config.self(), callbacks);
+        election.state.resetForStart(config.self(), callbacks);
     }
 
-    private EligibilityWatch watch(String logName, EligibilityWatch.Check check) {
-        return new EligibilityWatch(logName, check, loop.timers(), checkThreads.forCheck(), loop::run);
+    private EligibilityWatch createEligibilityWatch(String logName, EligibilityWatch.Check check) {
+        return new EligibilityWatch(logName, check, loop.timers(), checkThreads.createExecutorForCheck(), loop::run);
     }
 
     /** Releases what {@link #open} and {@link #listen} have acquired, if the generation does not start. */
@@ -169,19 +173,20 @@ final class Generation implements NodeLoop.Owner {
         loop.stop(() -> drivers.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
     }
 
-    // --- calls of the loop
+    // --- callbacks from the event loop
 
     @Override
     public void suspend() {
-        // an iterator would need memory
+        // Use an index, because an iterator would allocate, and memory may be exhausted.
         for (int i = 0; i < drivers.size(); i++) {
-            drivers.get(i).state.suspend();
+            drivers.get(i).state.endLeadershipNow();
         }
     }
 
     @Override
     public void stopped(String reason, boolean hasFailed) {
-        drivers.forEach(driver -> driver.state.broken(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
+        drivers.forEach(
+                driver -> driver.state.onNodeFailure(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
     }
 
     @Override

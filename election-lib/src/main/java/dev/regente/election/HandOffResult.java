@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a leadership transfer.
  *
- * @param done whether the leadership was given up in favour of the target; it then still has to win
+ * @param done whether the leadership was given up in favour of the target; the target must then still win the election
  * @param target the node that was to take over; null if the best follower was wanted and there was none
- * @param reason a few hyphenated words
+ * @param reason a short code for the outcome, such as {@code stopped} or {@code does-not-answer}
  */
 public record HandOffResult(boolean done, @Nullable NodeId target, String reason) {}

@@ -46,8 +46,8 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Sets the address at which other candidates reach this one, if that is not where it {@linkplain ElectionBuilder#bind listens}: {@code
-     * orders-1.example.org:7101}.
+     * Sets the address at which other candidates reach this one, if it differs from the address on which this candidate
+     * {@linkplain ElectionBuilder#bind listens}: {@code orders-1.example.org:7101}.
      */
     public JdbcRegister reachableAt(String newAddress) {
         return new JdbcRegister(
@@ -64,20 +64,20 @@ public final class JdbcRegister implements LeaseStore {
 
     /** Returns a lease store whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
     public JdbcRegister inSchema(String schema) {
-        return in(place.inSchema(schema));
+        return withTablePlace(place.inSchema(schema));
     }
 
     /** Returns a lease store that uses the tables in this schema, spelled exactly, if the schema of the connection has none. */
     public JdbcRegister orInSchema(String schema) {
-        return in(place.orInSchema(schema));
+        return withTablePlace(place.orInSchema(schema));
     }
 
     /** Returns a lease store with which an election does not start if a table is missing. */
     public JdbcRegister neverCreateTables() {
-        return in(place.neverCreating());
+        return withTablePlace(place.neverCreating());
     }
 
-    private JdbcRegister in(TablePlace newPlace) {
+    private JdbcRegister withTablePlace(TablePlace newPlace) {
         return new JdbcRegister(database, newPlace, settings.address(), settings.hasPort(), settings.interval());
     }
 

@@ -18,7 +18,7 @@ public final class Lead {
     private static final long SLACK_MILLIS = 20;
 
     private final long token;
-    /** Whether the leadership is valid, if it was created by {@link #of}; else null. */
+    /** Decides whether a leadership created by {@link #of} is valid; null for the leadership of a real election. */
     private final @Nullable BooleanSupplier validity;
 
     /** When the leadership expires; null once it is over for good. */
@@ -53,7 +53,7 @@ public final class Lead {
      * Creates a leadership without an election, for tests and for other {@link LeaderElection}s.
      *
      * @param token 1 or more
-     * @param lasts the result of {@link #isValid}, called on the thread of its caller
+     * @param lasts the result of {@link #isValid}, called on the thread that calls {@link #isValid}
      */
     public static Lead of(long token, BooleanSupplier lasts) {
         if (token < 1) {
@@ -81,7 +81,10 @@ public final class Lead {
         return token > 0;
     }
 
-    /** Whether the leadership is valid at this moment. Only a hint at {@link Safety#TOKENS}; guaranteed at {@link Safety#LEASED}. */
+    /**
+     * Whether the leadership is valid at this moment. The result is only a hint at {@link Safety#TOKENS}, and a
+     * guarantee at {@link Safety#LEASED}.
+     */
     public boolean isValid() {
         return remainingNanos() > 0;
     }
@@ -100,16 +103,18 @@ public final class Lead {
             if (left > 0 && NanoClock.wallMillis() < known.wallMillis()) {
                 return left;
             }
-            // either this or a concurrent extension wins
+            // Mark the leadership as expired, unless another thread has just extended it.
             end.compareAndSet(known, null);
         }
         return 0;
     }
 
     /**
-     * Does work under this leadership's token. {@link Election#runIfLeader} uses the token of the current lead instead.
+     * Does work under this leadership's token. {@link Election#runIfLeader} uses the token of the current leadership
+     * instead.
      *
-     * @throws NotLeaderException if this leadership is over, even if the node has a new one; the work was then not started
+     * @throws NotLeaderException if this leadership is over, even if the node has a new one; the work was then not
+     *     started
      */
     public <X extends Exception> void execute(Election.LeaderWork<X> work) throws X {
         if (!isValid()) {

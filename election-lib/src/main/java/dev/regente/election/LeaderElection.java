@@ -29,14 +29,14 @@ public interface LeaderElection {
     }
 
     /**
-     * Does work under the token of this node's lead.
+     * Does work under the token of this node's leadership.
      *
      * @throws NotLeaderException if this node does not lead; the work was then not started
      */
     <X extends Exception> void runIfLeader(Election.LeaderWork<X> work) throws X;
 
     /**
-     * Does work under the token of this node's lead, or nothing if this node does not lead.
+     * Does work under the token of this node's leadership, or nothing if this node does not lead.
      *
      * @return whether the work ran
      */
@@ -52,16 +52,17 @@ public interface LeaderElection {
     /**
      * Waits until this node knows a leader, itself or another.
      *
-     * @return the leadership now; without a leader if the time ran out or this node stopped
+     * @return the current leadership, which names no leader if the time ran out or this node stopped
      */
     Leadership awaitLeader(Duration atMost) throws InterruptedException;
 
     /**
-     * Returns how far this node's wall clock is ahead of the cluster's time, which is the median of the nodes' wall clocks;
-     * negative if it is behind. Computed at this moment: a clock that was set a second ago is already compared.
+     * Returns how far this node's wall clock is ahead of the cluster's time, which is the median of the nodes' wall
+     * clocks; negative if it is behind. Computed at this moment: a clock that was set a second ago is already compared.
      *
-     * <p>Empty if the cluster does not know: no other node has told its time yet, or no majority of the known clocks agrees, as with
-     * two nodes whose clocks differ. Differences of less than a second mean little, because messages take time.
+     * <p>The result is empty if the cluster's time is unknown: no other node has reported its time yet, or no majority
+     * of the known clocks agrees, as with two nodes whose clocks differ. Differences of less than a second mean little,
+     * because messages take time.
      */
     default Optional<Duration> clockOffset() {
         return Optional.empty();

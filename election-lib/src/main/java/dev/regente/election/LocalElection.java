@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe.
  */
 final class LocalElection {
-    /** Empty for the only election of a node. */
+    /** The name of the election; empty if it is the only election of its node. */
     final String name;
 
     final List<Attachment<?>> attachments;
@@ -31,7 +31,7 @@ final class LocalElection {
         this.name = name;
         this.configured = config;
         this.attachments = attachments;
-        this.state = new ElectionState(callbacks, (lead, pause) -> driver().giveUp(lead, pause));
+        this.state = new ElectionState(callbacks, (lead, pause) -> driver().stepDownAfterFailedCallback(lead, pause));
     }
 
     ElectionConfig config() {
@@ -42,23 +42,24 @@ final class LocalElection {
     /**
      * Creates the kernel for the next generation, and its driver. This is where the kind of election is chosen.
      *
-     * @param self the number of this node, which a lease store gives anew to each generation
+     * @param self the number of this node, which a lease store assigns again at each restart
      */
     ElectionDriver createDriver(String kernelName, NodeId self, Store term) {
         LeaseStore store = configured.leaseStore();
-        ElectionConfig config = store == null ? configured : configured.numbered(self);
+        ElectionConfig config = store == null ? configured : configured.withNodeId(self);
         ElectionDriver.Dependencies parts =
                 new ElectionDriver.Dependencies(kernelName, config, state, attachments, term);
         Algorithm algorithm = config.algorithm();
         if (store != null) {
             long renewalNanos = store.renewalInterval(config.lease()).toNanos();
-            LeaseKernel kernel =
-                    new LeaseKernel(config.settings(), store.settings().name(), renewalNanos, algorithm.nominator());
+            LeaseKernel kernel = new LeaseKernel(
+                    config.settings(), store.settings().name(), renewalNanos, algorithm.nominatorFactory());
             return new ElectionDriver(parts, kernel, kernel::explainState, null);
         } else if (config.safety() == Safety.CLASSIC) {
-            return new ElectionDriver(parts, algorithm.classicKernel(config.settings()), now -> explainClassic(), null);
+            return new ElectionDriver(
+                    parts, algorithm.createClassicKernel(config.settings()), now -> explainClassic(), null);
         }
-        return new MajorityDriver(parts, new ElectionKernel(config.settings(), algorithm.nominator()));
+        return new MajorityDriver(parts, new ElectionKernel(config.settings(), algorithm.nominatorFactory()));
     }
 
     private Explanation explainClassic() {

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private final ElectionKernel kernel;
-    /** Answers operators; null if the members cannot change. */
+    /** Handles operators' requests to list and change the members; null if the members cannot change. */
     private @Nullable MemberService memberService;
     /** The members since the last change; null if there was none. */
     private volatile @Nullable Configuration changed;
@@ -43,10 +43,10 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     // --- this voter
 
     @Override
-    void started() {
-        super.started();
-        // The previous process may have crashed after the election recorded that the disk is a copy, but before an
-        // attached kernel recorded it.
+    void onStarted() {
+        super.onStarted();
+        // The previous process may have crashed after the election recorded that the data directory was restored from a
+        // copy, but before an attached kernel recorded it.
         loop().run(() -> {
             if (kernel.record().disk().returned()) {
                 attachments.forEach(Attachment::notifyRestoredFromCopy);
@@ -70,7 +70,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
             LOG.error(
                     "Node {} can no longer lead or vote: {}.",
                     config.self().number(),
-                    whyNonVoting().orElse(""));
+                    nonVotingReason().orElse(""));
         } else if (explanation.key().equals(Explanation.OTHER_HISTORY)) {
             String peer = explanation.detail("of").orElse("");
             LOG.warn(
@@ -95,7 +95,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    Optional<String> whyNonVoting() {
+    Optional<String> nonVotingReason() {
         return Optional.ofNullable(kernel.whyMute()).map(Phrases::nonVotingReason);
     }
 
@@ -152,12 +152,12 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
             memberService.changeEnded(it.refused());
         } else if (notice instanceof ElectionNotice.MembersChanged it) {
-            membersChanged(it);
+            onMembersChanged(it);
         }
     }
 
     /** Passes the new list of members to the network and the attached kernels. */
-    private void membersChanged(ElectionNotice.MembersChanged change) {
+    private void onMembersChanged(ElectionNotice.MembersChanged change) {
         NodeId self = config.self();
         Configuration configuration = change.configuration();
         Map<NodeId, Address> peers = new TreeMap<>();
@@ -188,7 +188,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public Optional<String> whyFixed() {
+    public Optional<String> findReasonMembersAreFixed() {
         for (Attachment<?> each : attachments) {
             if (!each.followsMembers()) {
                 return Optional.of(each.name()
@@ -202,7 +202,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public Optional<String> whyNotYet(Roster next) {
+    public Optional<String> findReasonToWait(Roster next) {
         return attachments.stream()
                 .map(each -> each.whyNotYet(next))
                 .filter(reason -> !reason.isEmpty())

@@ -43,12 +43,12 @@ public final class Members {
     /**
      * The members that a node has stored.
      *
-     * @param peers in the form of {@link ElectionBuilder#peers(String)}
-     * @param removed the numbers that were members and are none now
+     * @param peers the members, in the format of {@link ElectionBuilder#peers(String)}
+     * @param removed the numbers of the nodes that have been removed
      */
     public record Stored(String peers, List<Integer> removed) {}
 
-    /** A change was refused, or no node answers. The message says why, and what to do. */
+    /** Thrown if a change was refused, or no node answers. The message says why, and what to do. */
     public static final class RefusedException extends Exception {
         private static final long serialVersionUID = 1L;
 
@@ -60,10 +60,11 @@ public final class Members {
     /** @param node the node whose credentials are used to authenticate */
     Members(ElectionConfig config, NodeId node) {
         Optional<CredentialSource> credentials =
-                new NetworkSettings(config).credentials().map(source -> new NodeCredentials(source, node));
+                new NetworkSettings(config).createCredentialSource().map(source -> new NodeCredentials(source, node));
         client = new MemberClient(
                 config.addresses(),
-                (asked, address, question) -> AdminRequest.ask(network(config, credentials, asked, address), question));
+                (asked, address, question) ->
+                        AdminRequest.ask(createMeshConfig(config, credentials, asked, address), question));
         force = false;
     }
 
@@ -72,7 +73,7 @@ public final class Members {
         this.force = force;
     }
 
-    private static MeshConfig network(
+    private static MeshConfig createMeshConfig(
             ElectionConfig config, Optional<CredentialSource> credentials, NodeId node, String address) {
         return new MeshConfig(
                 config.cluster(),
@@ -108,8 +109,8 @@ public final class Members {
     }
 
     /**
-     * Reads the members in the data directory of a node, for a backup. The node may run, but in another process. Empty if the members were
-     * never changed: then they are those of the node's settings.
+     * Reads the members in the data directory of a node, for a backup. The node may run, but in another process. The
+     * result is empty if the members were never changed, in which case the configured list still applies.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
         Path file = data.resolve(ElectionDriver.TERM_STORE + ".record");
@@ -134,17 +135,18 @@ public final class Members {
 
     /**
      * Returns a variant that forces two kinds of changes which are otherwise refused: those after which no majority of
-     * the voters would be reachable, and those that give a vote to a new disk under a number that had another disk. A
-     * cluster without a majority has no leader, and cannot undo the change.
+     * the voters would be reachable, and those that give a vote to a known node number whose data directory has been
+     * replaced. A cluster without a majority has no leader, and cannot undo the change.
      */
     public Members forced() {
         return new Members(client, true);
     }
 
     /**
-     * Adds a node with a new number. It observes until it is connected, then it gets a vote. Returns when a majority has stored that.
+     * Adds a node with a new number. The node is an observer until it is connected, and then becomes a voter. Blocks
+     * until a majority has stored the change.
      *
-     * @param progress is told what the change is waiting for, whenever that changes
+     * @param progress receives a description of each step that the change is waiting for
      */
     public void add(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
         throwIfRefused(
@@ -152,14 +154,16 @@ public final class Members {
     }
 
     /**
-     * Removes a node. If it is the leader, it transfers leadership first. Returns when a majority has stored the
+     * Removes a node. If it is the leader, it transfers leadership first. Blocks until a majority has stored the
      * change.
      */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
         throwIfRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));
     }
 
-    /** Tells the others the new address of a node that has kept its disk. Returns when a majority has stored that. */
+    /**
+     * Changes the address of a node that has kept its data directory. Blocks until a majority has stored the change.
+     */
     public void move(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
         throwIfRefused(client.change(new MemberRequest.Move(NodeId.of(id), address), progress));
     }

@@ -81,7 +81,7 @@ public final class NamedElectionBuilder {
 
     /** See {@link ElectionBuilder#eligibleWhen(EligibilityCheck, Duration, Duration)}. */
     public NamedElectionBuilder eligibleWhen(EligibilityCheck check, Duration every, Duration atMost) {
-        callbacks.eligibleWhen(check, every, atMost);
+        callbacks.setEligibilityCheck(check, every, atMost);
         return this;
     }
 
@@ -128,13 +128,14 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * Starts to take part, until the election or the node is closed. Does not wait for a leader.
+     * Joins the election. The node takes part until the election or the node is closed. Does not wait for a leader.
      *
      * @return the election; its {@link Election#close} ends this node's part in it, and a later call starts another
-     * @throws IllegalStateException if the node does not run, has this election open already, or has too many
+     * @throws IllegalStateException if the node does not run, has this election open already, or has too many elections
+     *     open
      */
     public Election open() {
-        ElectionConfig config = node.config().named(priority, preemption, asksBeforeHandOff);
+        ElectionConfig config = node.config().forNamedElection(priority, preemption, asksBeforeHandOff);
         LocalElection local = new LocalElection(name, config, callbacks.copy(), List.of());
         return node.open(local, new Election(node, local));
     }

@@ -18,9 +18,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with many named elections, which share one channel and one record file, and are opened and closed while the node runs.
+ * A node with many named elections, which share one channel and one record file, and are opened and closed while the
+ * node runs.
  *
- * @param <E> what the application holds for each open election
+ * @param <E> the type of the handle that the application gets for each open election
  */
 final class NamedElectionsNode<E> extends Node {
     /** The name of the shared channel and of the record file. */
@@ -29,7 +30,7 @@ final class NamedElectionsNode<E> extends Node {
     private record Open<E>(LocalElection election, E handle) {}
 
     private final EligibilityWatch.@Nullable Check sharedCheck;
-    /** By name. Guarded by the monitor. */
+    /** The open elections by name. Guarded by the monitor. */
     private final Map<String, Open<E>> open = new TreeMap<>();
 
     NamedElectionsNode(
@@ -59,14 +60,14 @@ final class NamedElectionsNode<E> extends Node {
     @Override
     void prepare(Generation next) throws StorageException, MeshException {
         next.storage.openTable(SHARED);
-        MeshConfig network =
-                new NetworkSettings(next.config).mesh(next.storage.identity(), true, Map.of(SHARED, "many"), null);
+        MeshConfig network = new NetworkSettings(next.config)
+                .createMeshConfig(next.storage.identity(), true, Map.of(SHARED, "many"), null);
         next.listen(
                 network,
                 List.of(),
                 new NodeLoop.Sharing(SHARED, next.config.heartbeat().toNanos()));
         if (sharedCheck != null) {
-            next.shareCheck(sharedCheck);
+            next.addSharedCheck(sharedCheck);
         }
     }
 
@@ -81,7 +82,7 @@ final class NamedElectionsNode<E> extends Node {
         try {
             ElectionDriver driver = election.createDriver(election.name, self, generation.storage.row(election.name));
             generation.drivers.add(driver);
-            String profile = new NetworkSettings(driver.config).profile(null);
+            String profile = new NetworkSettings(driver.config).formatProfile(null);
             NamedElectionHost host = generation.loop.createElection(driver.setup, profile);
             generation.bind(election, driver, host, self + " in '" + election.name + "'");
             generation.loop.open(host, driver::startChecks);
@@ -90,10 +91,13 @@ final class NamedElectionsNode<E> extends Node {
         }
     }
 
-    /** Takes part in an election, and returns its handle. During a recovery, the next generation opens it. */
+    /**
+     * Takes part in an election, and returns its handle. If the node is restarting after a failure, the election is
+     * opened when the restart is complete.
+     */
     synchronized E open(LocalElection election, E handle) {
-        Generation last = started();
-        if (!takesPart()) {
+        Generation last = requireGeneration();
+        if (!isRunningOrRecovering()) {
             throw new IllegalStateException("the node has stopped");
         } else if (open.containsKey(election.name)) {
             throw new IllegalStateException("the election '" + election.name + "' is open on this node already");
@@ -112,7 +116,7 @@ final class NamedElectionsNode<E> extends Node {
             open.computeIfPresent(election.name, (name, now) -> now.election() == election ? null : now);
             election.state.leave("closed");
             ElectionDriver driver = election.driver();
-            List<ElectionDriver> running = started().drivers;
+            List<ElectionDriver> running = requireGeneration().drivers;
             // Do this under the monitor. Otherwise the event loop could open a new election with this name before it
             // closes this one.
             left = driver.close(() -> running.remove(driver));

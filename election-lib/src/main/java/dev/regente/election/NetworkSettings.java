@@ -24,16 +24,17 @@ record NetworkSettings(ElectionConfig config) {
      * Returns the configuration of this node's network.
      *
      * @param identity the random number of this node's data directory
-     * @param electionsOnly whether the connections carry only messages of elections. These are no secret, so a shared key is
-     *     enough
-     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #facts}
-     * @param service the address of this node's application; null for none
+     * @param electionsOnly whether the connections carry only messages of elections. These are no secret, so a shared
+     *     key is enough
+     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #sharedSettings}
+     * @param service the address of this node's application; null if it advertises none
      */
-    MeshConfig mesh(long identity, boolean electionsOnly, Map<String, String> moreFacts, @Nullable Service service) {
+    MeshConfig createMeshConfig(
+            long identity, boolean electionsOnly, Map<String, String> moreFacts, @Nullable Service service) {
         Map<NodeId, Address> peers = new TreeMap<>();
         config.addresses().forEach((id, address) -> peers.put(id, Address.parse(address)));
         peers.remove(config.self());
-        Map<String, String> all = facts();
+        Map<String, String> all = sharedSettings();
         all.putAll(moreFacts);
         return new MeshConfig(
                 config.cluster(),
@@ -43,23 +44,23 @@ record NetworkSettings(ElectionConfig config) {
                 identity,
                 new SecureRandom().nextLong(),
                 all,
-                profile(service),
+                formatProfile(service),
                 List.of(),
                 // the candidates of a lease store have a key too
                 config.insecure()
                         || config.leaseStore() != null
                         || (electionsOnly && config.security() instanceof Security.SharedKey),
-                credentials(),
+                createCredentialSource(),
                 MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
     }
 
     /** The settings that must be equal on all nodes. A peer with other values is refused, with a message that names them. */
-    Map<String, String> facts() {
+    Map<String, String> sharedSettings() {
         Map<String, String> facts = new TreeMap<>();
         if (config.leaseStore() != null) {
             facts.put("register", config.leaseStore().settings().name());
         } else {
-            facts.put("voters", ElectionConfig.numbers(config.roster().voters()));
+            facts.put("voters", ElectionConfig.formatNumbers(config.roster().voters()));
         }
         facts.put("safety", ElectionEvent.toHyphenated(config.safety()));
         facts.put("algorithm", ElectionEvent.toHyphenated(config.algorithm()));
@@ -70,7 +71,7 @@ record NetworkSettings(ElectionConfig config) {
         return facts;
     }
 
-    Optional<CredentialSource> credentials() {
+    Optional<CredentialSource> createCredentialSource() {
         if (config.security() instanceof Security.SharedKey it) {
             return Optional.of(new SharedKeyFile(it.file()));
         } else if (config.security() instanceof Security.Certificates it) {
@@ -83,15 +84,15 @@ record NetworkSettings(ElectionConfig config) {
     /**
      * Returns what this node tells the others: its role, its priority and the address of its application.
      *
-     * @param service null for none
+     * @param service null if it advertises none
      */
-    String profile(@Nullable Service service) {
+    String formatProfile(@Nullable Service service) {
         Roster.Member own = config.roster().member(config.self());
-        return own.role().name() + " " + own.priority() + (service == null ? "" : " " + service.text());
+        return own.role().name() + " " + own.priority() + (service == null ? "" : " " + service.encodeForPeers());
     }
 
-    /** Reads the {@link #profile} of a peer. */
-    static Roster.Member member(NodeId peer, String profile) {
+    /** Reads the {@link #formatProfile} of a peer. */
+    static Roster.Member parseProfile(NodeId peer, String profile) {
         String[] words = profile.split(" ", -1);
         return new Roster.Member(peer, Roster.Role.valueOf(words[0]), Integer.parseInt(words[1]));
     }

@@ -70,7 +70,7 @@ abstract class Node implements Generation.Owner {
     private volatile boolean closed;
     /** The generation that was started last. */
     private volatile @Nullable Generation generation;
-    /** Completes when the state is {@link State#STOPPING} no longer. */
+    /** Completes when the node leaves the state {@link State#STOPPING}. */
     private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
 
     private long startedNanos;
@@ -79,8 +79,8 @@ abstract class Node implements Generation.Owner {
     /**
      * Creates a node that has not started.
      *
-     * @param noun what the application knows this node as, for messages
-     * @param warmUp begins the JVM warm-up, which may go on for as long as its argument is true
+     * @param noun the word for this node in messages: "election" or "node"
+     * @param warmUp begins the JVM warm-up, which continues only while the supplier passed to it returns true
      */
     Node(ElectionConfig config, String noun, Consumer<BooleanSupplier> warmUp) {
         this.configured = config;
@@ -97,7 +97,7 @@ abstract class Node implements Generation.Owner {
     /** Starts the elections and the event loop of a prepared generation. Must not block, because the caller holds the monitor. */
     abstract void run(Generation next);
 
-    /** Leaves one election, and waits for that and for the callbacks. */
+    /** Leaves one election, and waits until it has ended and its callbacks have run. */
     abstract void close(LocalElection election);
 
     /** Returns the configuration, with the number that a lease store has given to this node. */
@@ -107,7 +107,7 @@ abstract class Node implements Generation.Owner {
     }
 
     /** Returns the generation that was started last, which may have ended. */
-    synchronized Generation started() {
+    synchronized Generation requireGeneration() {
         Generation last = generation;
         if (last == null) {
             throw new IllegalStateException("the " + noun + " was not started");
@@ -119,7 +119,7 @@ abstract class Node implements Generation.Owner {
         return state == State.RUNNING && generation.loop.isRunning();
     }
 
-    /** Asks the event loop for an explanation, and adds what is wrong with the callbacks. Blocks for at most a second. */
+    /** Asks the event loop for an explanation, and adds a note if a callback is stuck. Blocks for at most a second. */
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
         Optional<Explanation> answer = isRunning() ? generation.loop.query(onLoop) : Optional.empty();
         if (!isRunning()) {
@@ -135,12 +135,12 @@ abstract class Node implements Generation.Owner {
     }
 
     /** Whether this node runs, or will again after its failure. */
-    boolean takesPart() {
+    boolean isRunningOrRecovering() {
         return state == State.RUNNING || state == State.RECOVERING;
     }
 
     @Override
-    public void leaderChanged() {
+    public void onLeaderChanged() {
         warmUp.accept(this::isRunning);
     }
 
@@ -159,12 +159,12 @@ abstract class Node implements Generation.Owner {
             }
         }
         if (!runs) {
-            refuseIfClosed();
+            throwIfClosed();
         }
     }
 
     private synchronized State beginStart() {
-        refuseIfClosed();
+        throwIfClosed();
         State before = state;
         if (before == State.STOPPING) {
             throw new IllegalStateException("the " + noun + " is still stopping: start it later");
@@ -178,7 +178,7 @@ abstract class Node implements Generation.Owner {
         return before;
     }
 
-    private void refuseIfClosed() {
+    private void throwIfClosed() {
         if (closed) {
             throw new IllegalStateException("this " + noun + " was closed: build a new one");
         }
@@ -191,7 +191,7 @@ abstract class Node implements Generation.Owner {
         try {
             next.open(generation, recovers);
             prepare(next);
-            runs = commit(next);
+            runs = startUnlessStopping(next);
             return runs;
         } catch (StorageException | MeshException | RegistrationException e) {
             throw new ElectionStartException(e);
@@ -202,7 +202,7 @@ abstract class Node implements Generation.Owner {
         }
     }
 
-    private synchronized boolean commit(Generation next) {
+    private synchronized boolean startUnlessStopping(Generation next) {
         if (state == State.STOPPING) {
             return false;
         }
@@ -216,7 +216,10 @@ abstract class Node implements Generation.Owner {
 
     // --- the end of a generation
 
-    /** Starts the next generation after a failure. Called on the thread of the one that has ended, and again if it throws. */
+    /**
+     * Starts the next generation after a failure. Called on the thread of the generation that has ended, and called
+     * again if it throws.
+     */
     @Override
     public void ended(Generation ended, boolean hasFailed) {
         while (hasFailed && canRestart() && awaitRecovery(ended)) {
@@ -236,7 +239,10 @@ abstract class Node implements Generation.Owner {
         }
     }
 
-    /** Waits until the next start is due: at once after a long run, later after repeated failures. Returns false if none is wanted. */
+    /**
+     * Waits until the next start is due: at once after a long run, later after repeated failures. Returns false if the
+     * node must not restart.
+     */
     private synchronized boolean awaitRecovery(Generation failed) {
         if (generation != failed || state == State.STOPPING) {
             return false;

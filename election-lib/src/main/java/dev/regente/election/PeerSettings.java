@@ -32,7 +32,7 @@ final class PeerSettings {
             }
             String place = entry.substring(equals + 1).strip();
             if (place.contains("://")) {
-                // throws, with a message that names the mistake
+                // A URL is not an address. This call throws an exception that explains the mistake.
                 Address.parse(place);
             }
             String[] parts = place.split("/", -1);
@@ -80,13 +80,13 @@ final class PeerSettings {
     }
 
     /** Returns the members as node {@code self} sees them: its own role and priority replace the listed ones, unless they are null. */
-    Roster roster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
+    Roster createRoster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
         check(!isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
         check(
                 members.containsKey(self),
                 "node " + self + " is not among the peers " + members.keySet() + ": list this node too");
         List<Roster.Member> all = new ArrayList<>();
-        members.forEach((id, member) -> all.add(ElectionConfig.ranked(
+        members.forEach((id, member) -> all.add(ElectionConfig.createMember(
                 NodeId.of(id),
                 id == self && role != null ? role : member.role(),
                 id == self && priority != null ? priority : member.priority())));

@@ -3,7 +3,9 @@ package dev.regente.election;
 import dev.regente.election.loop.Durations;
 import java.time.Duration;
 
-/** Whether a node of higher rank replaces a leader of lower rank. */
+/**
+ * The policy that decides whether a node of higher rank (priority, then node number) replaces a leader of lower rank.
+ */
 public final class Preemption {
     private final dev.regente.election.protocol.PreemptionPolicy policy;
     private final String text;
@@ -13,12 +15,15 @@ public final class Preemption {
         this.text = text;
     }
 
-    /** A node of higher rank never replaces a healthy leader. */
+    /** Returns the policy under which a node of higher rank never replaces a healthy leader. */
     public static Preemption sticky() {
         return new Preemption(dev.regente.election.protocol.PreemptionPolicy.sticky(), "sticky");
     }
 
-    /** A node of higher rank asks for the leadership after it has followed with a stable connection for this long. */
+    /**
+     * Returns the policy under which a node of higher rank asks for the leadership after it has been a follower with a
+     * stable connection for {@code holdDown}.
+     */
     public static Preemption afterStable(Duration holdDown) {
         long nanos = Durations.nanos(holdDown);
         return new Preemption(
@@ -26,7 +31,10 @@ public final class Preemption {
                 "after-stable:" + nanos / 1_000_000 + "ms");
     }
 
-    /** A node of higher rank replaces the leader only on request: {@link Election#handOff}. */
+    /**
+     * Returns the policy under which a node of higher rank replaces the leader only on request:
+     * {@link Election#handOff}.
+     */
     public static Preemption manual() {
         return new Preemption(dev.regente.election.protocol.PreemptionPolicy.manual(), "manual");
     }

@@ -5,7 +5,10 @@ import dev.regente.election.security.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/** How nodes authenticate each other. The same kind on all nodes; files are read again when they change. */
+/**
+ * How nodes authenticate each other. All nodes must use the same kind. Key and certificate files are read again when
+ * they change.
+ */
 public sealed interface Security {
     /** No authentication. */
     Security NONE = new None();
@@ -21,10 +24,11 @@ public sealed interface Security {
     record SharedKey(Path file) implements Security {}
 
     /**
-     * Mutual TLS 1.3: each node has a certificate with the subject alternative name {@code URI:regente://CLUSTER/NUMBER}.
-     * Everything is encrypted. {@code docs/library/security.md} says how certificates are made.
+     * Mutual TLS 1.3: each node has a certificate with the subject alternative name
+     * {@code URI:regente://CLUSTER/NUMBER}. Everything is encrypted. {@code docs/library/security.md} says how
+     * certificates are made.
      *
-     * @param certificate the certificate of this node in PEM with those between it and its authority; or, if there is no
+     * @param certificate the certificate of this node in PEM with any intermediate certificates; or, if there is no
      *     {@code key}, a PKCS #12 file with both
      * @param key its private key in PEM without a password, which only its owner may read; null with PKCS #12
      * @param password the file whose first line is the password of the PKCS #12 file; null with PEM
@@ -41,26 +45,26 @@ public sealed interface Security {
         }
     }
 
-    /** See {@link SharedKey}. */
+    /** Returns authentication by the {@linkplain SharedKey shared key} in the given file. */
     static Security key(Path file) {
         return new SharedKey(file);
     }
 
-    /** See {@link Certificates}; in PEM. */
+    /** Returns mutual TLS with {@linkplain Certificates certificates} and a key in PEM files. */
     static Security tls(Path certificate, Path key, Path authority) {
         return new Certificates(certificate, key, null, authority);
     }
 
-    /** See {@link Certificates}; certificate and key in one PKCS #12 file. */
+    /** Returns mutual TLS with a {@linkplain Certificates certificate} and its key in one PKCS #12 file. */
     static Security tlsPkcs12(Path store, Path password, Path authority) {
         return new Certificates(store, null, password, authority);
     }
 
     /**
-     * Returns the choice for the command-line options {@code --key}, {@code --tls-cert}, {@code --tls-key}, {@code
-     * --tls-password} and {@code --tls-ca}; null stands for an option that was not given.
+     * Returns the security setting for the command-line options {@code --key}, {@code --tls-cert}, {@code --tls-key},
+     * {@code --tls-password} and {@code --tls-ca}; null stands for an option that was not given.
      *
-     * @throws IllegalArgumentException with one line that says which option is missing or too many
+     * @throws IllegalArgumentException with one line that says which option is missing or conflicts with another
      */
     static Security ofOptions(
             @Nullable Path key,

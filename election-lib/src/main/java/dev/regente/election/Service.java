@@ -11,21 +11,21 @@ import java.util.TreeMap;
 /**
  * The address of a node's application, as that node advertises it: see {@link ElectionBuilder#advertise}.
  *
- * @param address such as {@code https://orders-2.example.org:8443}
+ * @param address the URL of the application, such as {@code https://orders-2.example.org:8443}
  * @param labels further properties of the application, by name
  */
 public record Service(String address, Map<String, String> labels) {
     private static final int MAX_CHARACTERS = 900;
     private static final String ADDRESS = "address";
 
-    /** Copies and sorts the labels; refuses a text that is too long for a greeting between nodes. */
+    /** Copies and sorts the labels; throws if the address and labels are too long for the handshake between nodes. */
     public Service {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         if (address.isBlank() || labels.containsKey(ADDRESS) || labels.containsKey("")) {
             throw new IllegalArgumentException(
                     "the advertised address must not be blank, and no label may have an empty name or the name 'address'");
         }
-        int length = text(address, labels).length();
+        int length = encodeForPeers(address, labels).length();
         if (length > MAX_CHARACTERS) {
             throw new IllegalArgumentException("the advertised address and its labels may have at most "
                     + MAX_CHARACTERS + " characters when URL-encoded, not " + length);
@@ -33,11 +33,11 @@ public record Service(String address, Map<String, String> labels) {
     }
 
     /** Returns the encoded form that is sent to other nodes. Older versions ignore it. */
-    String text() {
-        return text(address, labels);
+    String encodeForPeers() {
+        return encodeForPeers(address, labels);
     }
 
-    private static String text(String address, Map<String, String> labels) {
+    private static String encodeForPeers(String address, Map<String, String> labels) {
         StringBuilder text = new StringBuilder(ADDRESS + "=" + encode(address));
         labels.forEach((name, value) ->
                 text.append(' ').append(encode(name)).append('=').append(encode(value)));
@@ -48,7 +48,10 @@ public record Service(String address, Map<String, String> labels) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Reads the service from the profile of a node, if it has one. */
+    /**
+     * Parses the service from the profile (the text that a node sends about itself when it connects). Returns empty if
+     * the node advertises none.
+     */
     static Optional<Service> parse(String profile) {
         Map<String, String> words = new TreeMap<>();
         for (String word : profile.split(" ", -1)) {

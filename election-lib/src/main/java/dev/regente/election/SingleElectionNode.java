@@ -10,7 +10,10 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** A node with one election, which has a channel and a record file of its own, and beside which attached kernels may run. */
+/**
+ * A node with exactly one election, which has its own channel and record file. Attached kernels may run beside that
+ * election.
+ */
 final class SingleElectionNode extends Node {
     private final LocalElection election;
 
@@ -24,7 +27,10 @@ final class SingleElectionNode extends Node {
         return List.of(election);
     }
 
-    /** An attached kernel cannot be created anew: the application must build another election, or exit. */
+    /**
+     * Returns false if kernels are attached, because they cannot be recreated. The application must then build another
+     * election, or exit.
+     */
     @Override
     public boolean canRestart() {
         return election.attachments.isEmpty();
@@ -39,10 +45,10 @@ final class SingleElectionNode extends Node {
         for (Attachment<?> attachment : election.attachments) {
             kernels.add(attachment.open(next.storage, election.state, driver::requestNow));
         }
-        // last, so that the attached kernels are ready for the first event of the election
+        // Add the election last, so that the attached kernels are ready for its first event.
         kernels.add(driver.setup);
         MeshConfig network = new NetworkSettings(next.config)
-                .mesh(
+                .createMeshConfig(
                         next.storage.identity(),
                         election.attachments.isEmpty(),
                         Map.of(),
@@ -59,7 +65,7 @@ final class SingleElectionNode extends Node {
                 next.loop.host(driver.setup),
                 next.config.self().toString());
         driver.acceptMemberChanges();
-        next.loop.start(driver::started);
+        next.loop.start(driver::onStarted);
     }
 
     /** Closes the whole node, because this is its only election. */

@@ -12,7 +12,8 @@ public final class Spread {
     private Spread() {}
 
     /**
-     * The rank of a node for a name: from 0 for the last choice to the number of nodes less one for the preferred leader.
+     * Returns the priority of a node for an election name, from 0 for the last choice to {@code nodes.size() - 1} for
+     * the preferred leader.
      *
      * @param name of the election
      * @param node one of the nodes
@@ -22,11 +23,11 @@ public final class Spread {
         if (!nodes.contains(node)) {
             throw new IllegalArgumentException("node " + node + " is not among " + nodes);
         }
-        long own = score(name, node);
+        long own = computeScore(name, node);
         int rank = 0;
         for (int other : nodes) {
             if (other != node) {
-                int order = Long.compareUnsigned(own, score(name, other));
+                int order = Long.compareUnsigned(own, computeScore(name, other));
                 rank += order > 0 || (order == 0 && node > other) ? 1 : 0;
             }
         }
@@ -35,11 +36,14 @@ public final class Spread {
 
     /** Returns a priority that orders nodes in the same way, for a lease store, where the set of nodes is not known. */
     static int priority(String name, int node) {
-        return (int) (score(name, node) >>> 33);
+        return (int) (computeScore(name, node) >>> 33);
     }
 
-    /** FNV-1a over the name and the number, then the finalizer of SplitMix64, for FNV alone mixes its last bytes badly. */
-    private static long score(String name, int node) {
+    /**
+     * Hashes the name and the node number with FNV-1a, and then applies the finalizer of SplitMix64, because FNV alone
+     * mixes its last bytes badly.
+     */
+    private static long computeScore(String name, int node) {
         long hash = 0xcbf29ce484222325L;
         for (byte each : name.getBytes(StandardCharsets.UTF_8)) {
             hash = (hash ^ (each & 0xFF)) * 0x100000001b3L;

@@ -19,9 +19,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Warms up the JVM for the first real failover: three nodes in this process elect one leader after the other over loopback. They store
- * nothing, and do not appear in the log. This also initializes the classes of a failover while there is memory: a class whose
- * initialization fails can never be used again.
+ * Warms up the JVM for the first real failover: three nodes in this process elect one leader after the other over
+ * loopback. They store nothing, and do not appear in the log. This also initializes the classes of a failover while
+ * memory is available: a class whose initialization fails can never be used again.
  */
 final class WarmUp {
     private static final Log LOG = Log.of(WarmUp.class);
@@ -41,14 +41,17 @@ final class WarmUp {
         this.isWanted = isWanted;
     }
 
-    /** Warms up in the background for as long as a node runs, unless the process has done so. */
+    /** Warms up in the background for as long as a node runs, unless this process has already started a warm-up. */
     static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
         if (!BEGUN.getAndSet(true)) {
             Waits.inBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
         }
     }
 
-    /** Runs each algorithm for about this long, and returns the number of leaderships. On a busy machine the caller does not wait for the end. */
+    /**
+     * Runs each algorithm for about {@code duration}, and returns the number of leaders that were elected. On a busy
+     * machine the caller does not wait for the end.
+     */
     static int runNow(Duration duration) {
         BEGUN.set(true);
         CompletableFuture<Void> over = new CompletableFuture<>();

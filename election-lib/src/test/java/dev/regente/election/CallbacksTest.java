@@ -84,12 +84,12 @@ class CallbacksTest {
     @Test
     void eligibilityCheckThatReturnsNullIsAnObjection() throws Exception {
         Callbacks callbacks = new Callbacks();
-        callbacks.eligibleWhen(() -> null, S, S);
+        callbacks.setEligibilityCheck(() -> null, S, S);
         assertThat(callbacks.check.question().call())
                 .isEqualTo(new Objection("its eligibility check returned null", true));
-        callbacks.eligibleWhen(() -> Eligibility.notEligible("cold cache"), S, S);
+        callbacks.setEligibilityCheck(() -> Eligibility.notEligible("cold cache"), S, S);
         assertThat(callbacks.check.question().call()).isEqualTo(new Objection("cold cache", false));
-        callbacks.eligibleWhen(Eligibility::eligible, S, S);
+        callbacks.setEligibilityCheck(Eligibility::eligible, S, S);
         assertThat(callbacks.check.question().call()).isEqualTo(Objection.NONE);
     }
 

@@ -189,7 +189,7 @@ class ConfigRefusalsTest {
     void factsContainSettingsThatMustBeEqualOnAllNodes() {
         ElectionConfig config =
                 valid().lease(Duration.ofNanos(500_000_001)).build().config();
-        assertThat(new NetworkSettings(config).facts())
+        assertThat(new NetworkSettings(config).sharedSettings())
                 .isEqualTo(Map.of(
                         "voters",
                         "1, 2, 3",
@@ -201,7 +201,7 @@ class ConfigRefusalsTest {
                         "500000001 ns",
                         "clock drift",
                         "10000 ppm"));
-        assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).facts())
+        assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).sharedSettings())
                 .doesNotContainKey("lease");
     }
 }

@@ -20,11 +20,11 @@ class ElectionStateTest {
     private final ElectionState state = new ElectionState(new Callbacks(), (lead, pause) -> {});
 
     ElectionStateTest() {
-        state.join(NodeId.of(1), new CallbackThread());
+        state.resetForStart(NodeId.of(1), new CallbackThread());
     }
 
     private void publishHandOffEnded(NodeId target, boolean done) {
-        state.published(new ElectionNotice.HandOffEnded(target, done, "because"), 1);
+        state.onNotice(new ElectionNotice.HandOffEnded(target, done, "because"), 1);
     }
 
     @Test
@@ -68,32 +68,32 @@ class ElectionStateTest {
         callbacks.revoked = (lead, reason) -> calls.add(reason + " " + lead.token() + " " + lead.isValid());
         CallbackThread thread = new CallbackThread();
         ElectionState told = new ElectionState(callbacks, (lead, pause) -> {});
-        told.join(NodeId.of(1), thread);
+        told.resetForStart(NodeId.of(1), thread);
         thread.start(NodeId.of(1));
         long far = NanoClock.nanos() + 6_000_000_000_000L;
 
         told.extend(7, NanoClock.nanos() + 20_000_000L);
-        told.published(new ElectionNotice.Elected(7), 1);
+        told.onNotice(new ElectionNotice.Elected(7), 1);
         told.extend(7, NanoClock.nanos() + 60_000_000L);
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 7", "QUORUM_LOST 7 false");
         assertThat(told.extend(7, far)).as("a late renewal").isFalse();
         assertThat(told.validLead()).isNull();
-        told.published(new ElectionNotice.Revoked(7, ElectionNotice.Reason.SUPERSEDED), 2);
+        told.onNotice(new ElectionNotice.Revoked(7, ElectionNotice.Reason.SUPERSEDED), 2);
 
         // an early end has the reason that the kernel publishes after it
         told.extend(8, far);
-        told.published(new ElectionNotice.Elected(8), 3);
+        told.onNotice(new ElectionNotice.Elected(8), 3);
         told.extend(8, NanoClock.nanos());
         assertThat(calls.take()).isEqualTo("elected 8");
         thread.awaitQueued();
-        told.published(new ElectionNotice.Revoked(8, ElectionNotice.Reason.HANDED_OFF), 4);
+        told.onNotice(new ElectionNotice.Revoked(8, ElectionNotice.Reason.HANDED_OFF), 4);
         assertThat(calls.take()).isEqualTo("HANDED_OFF 8 false");
 
         told.extend(9, far);
-        told.published(new ElectionNotice.Elected(9), 5);
+        told.onNotice(new ElectionNotice.Elected(9), 5);
         told.leave("closed");
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 9", "CLOSED 9 false");
-        told.published(new ElectionNotice.Revoked(9, ElectionNotice.Reason.CLOSED), 6);
+        told.onNotice(new ElectionNotice.Revoked(9, ElectionNotice.Reason.CLOSED), 6);
         thread.awaitQueued();
         thread.stop();
         assertThat(calls).isEmpty();
@@ -110,14 +110,14 @@ class ElectionStateTest {
     void extremeTimeoutsDoNotOverflow() throws InterruptedException {
         assertThat(state.awaitLeader(Duration.ofSeconds(Long.MIN_VALUE)).leader())
                 .isEmpty();
-        state.published(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
+        state.onNotice(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
         assertThat(state.awaitLeader(ChronoUnit.FOREVER.getDuration()).leader()).contains(TARGET);
     }
 
     /** It learns of no later leader, so a readiness probe would report ready forever. */
     @Test
     void closedFollowerReportsNoLeader() {
-        state.published(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
+        state.onNotice(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
         assertThat(state.leadership().leader()).contains(TARGET);
         state.leave("closed");
         assertThat(state.leadership().leader()).isEmpty();
@@ -128,7 +128,7 @@ class ElectionStateTest {
     void expiredLeadIsNotReportedAsLeader() {
         NodeId self = NodeId.of(1);
         state.extend(7, NanoClock.nanos() + 60_000_000_000L);
-        state.published(new ElectionNotice.LeaderChanged(self, 7, false, "heard"), 1);
+        state.onNotice(new ElectionNotice.LeaderChanged(self, 7, false, "heard"), 1);
         assertThat(state.leadership().self()).isTrue();
         state.extend(7, NanoClock.nanos() - 1);
         assertThat(state.leadership().self()).isFalse();
@@ -148,11 +148,11 @@ class ElectionStateTest {
             switch (random.nextInt(7)) {
                 case 0 -> state.extend(term, far);
                 case 1 -> state.extend(term, NanoClock.nanos());
-                case 2 -> state.published(new ElectionNotice.Elected(term), i);
-                case 3 -> state.published(new ElectionNotice.Revoked(term, ElectionNotice.Reason.QUORUM_LOST), i);
-                case 4 -> state.published(new ElectionNotice.LeaderChanged(self, term, false, "heard"), i);
-                case 5 -> state.published(new ElectionNotice.LeaderChanged(TARGET, term, false, "heard"), i);
-                default -> state.published(new ElectionNotice.LeaderChanged(null, 0, false, "silent"), i);
+                case 2 -> state.onNotice(new ElectionNotice.Elected(term), i);
+                case 3 -> state.onNotice(new ElectionNotice.Revoked(term, ElectionNotice.Reason.QUORUM_LOST), i);
+                case 4 -> state.onNotice(new ElectionNotice.LeaderChanged(self, term, false, "heard"), i);
+                case 5 -> state.onNotice(new ElectionNotice.LeaderChanged(TARGET, term, false, "heard"), i);
+                default -> state.onNotice(new ElectionNotice.LeaderChanged(null, 0, false, "silent"), i);
             }
             Lead lead = state.validLead();
             Leadership known = state.leadership();

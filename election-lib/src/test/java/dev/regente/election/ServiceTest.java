@@ -10,7 +10,7 @@ class ServiceTest {
     @Test
     void formattedServiceIsParsedBack() {
         Service service = new Service("https://[::1]:8443/a b?c=d", Map.of("zona é", "são paulo = 1", "build", ""));
-        assertThat(Service.parse("VOTER 0 " + service.text())).contains(service);
+        assertThat(Service.parse("VOTER 0 " + service.encodeForPeers())).contains(service);
         assertThat(Service.parse("VOTER 0")).isEmpty();
     }
 

@@ -11,13 +11,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The wall clocks of a cluster's nodes at one moment, as one of them knows them. The cluster's time is the median of the known
- * clocks, if more than half of them are close to it. Otherwise nobody can tell which clock is right, as with two nodes that differ.
+ * The wall clocks of a cluster's nodes at one moment, as one of them knows them. The cluster's time is the median of
+ * the known clocks, if more than half of them are close to it. Otherwise nobody can tell which clock is right, as with
+ * two nodes that differ.
  *
  * @param self the node that compares
  * @param agreed whether the cluster's time is known
- * @param offsets how far each known clock is ahead, negative if it is behind: of the cluster's time if {@code agreed}, else of this
- *     node's clock
+ * @param offsets how far each known clock is ahead (negative if behind). The reference is the cluster's time if
+ *     {@code agreed} is true, and otherwise this node's clock
  * @param off the nodes whose offset is larger than tolerated
  */
 public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration> offsets, Set<NodeId> off) {
@@ -26,7 +27,7 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
      * A clock, compared with the one of this node.
      *
      * @param aheadMillis how far it is ahead of this node's clock, negative if it is behind
-     * @param errorMillis the largest possible error of that
+     * @param errorMillis the largest possible error of {@code aheadMillis}
      */
     public record Reading(long aheadMillis, long errorMillis) {}
 
@@ -39,7 +40,7 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
     /**
      * Compares the clocks of the peers and of this node.
      *
-     * @param tolerance differences up to this are normal
+     * @param tolerance the largest difference that is considered normal
      */
     public static ClockComparison of(NodeId self, Map<NodeId, Reading> peers, Duration tolerance) {
         Map<NodeId, Reading> all = new TreeMap<>(peers);
@@ -75,7 +76,7 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
         return agreed && off.contains(self) ? offsets.get(self) : Duration.ZERO;
     }
 
-    /** Says in words which clocks are off and by how much; empty if none is, as far as known. */
+    /** Returns a sentence that says which clocks are wrong and by how much; empty if none is known to be wrong. */
     public Optional<String> problem() {
         if (off.isEmpty()) {
             return Optional.empty();
@@ -86,14 +87,14 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
             text.append(text.isEmpty() ? "the wall clock of " : ", and that of ")
                     .append(node)
                     .append(" is ")
-                    .append(describe(offset.abs()))
+                    .append(formatDuration(offset.abs()))
                     .append(offset.isNegative() ? " behind " : " ahead of ")
                     .append(agreed ? "the cluster's time" : "that of " + self);
         }
         return Optional.of(agreed ? text.toString() : text + "; too few clocks are known to say which is right");
     }
 
-    private static String describe(Duration duration) {
+    private static String formatDuration(Duration duration) {
         double seconds = duration.toMillis() / 1e3;
         if (seconds < 120) {
             return Math.round(seconds) + " s";

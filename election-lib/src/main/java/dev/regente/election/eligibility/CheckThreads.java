@@ -17,10 +17,10 @@ public final class CheckThreads {
 
     private final ThreadPoolExecutor threads;
 
-    /** The checks with a call that has not returned. Guarded by the monitor. */
+    /** The number of checks with a call that has not returned. Guarded by the monitor. */
     private int running;
 
-    /** Creates the threads, with this name, when they are needed. */
+    /** Creates a pool whose threads have the given name and are started on demand. */
     public CheckThreads(String name) {
         threads = new ThreadPoolExecutor(
                 MAX_THREADS,
@@ -33,8 +33,11 @@ public final class CheckThreads {
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    /** Returns the executor for the calls of one check. They need one thread, even if a call is due before the last one has returned. */
-    public Executor forCheck() {
+    /**
+     * Creates the executor for the calls of one check. Each check counts as needing one thread, even if its next call
+     * is due before the last one has returned.
+     */
+    public Executor createExecutorForCheck() {
         AtomicInteger calls = new AtomicInteger();
         return call -> {
             synchronized (this) {

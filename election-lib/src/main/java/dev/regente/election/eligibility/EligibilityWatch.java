@@ -58,7 +58,7 @@ public final class EligibilityWatch {
      * Creates a watch that has no listeners yet.
      *
      * @param name of the node or election, for the log
-     * @param threads where the check runs
+     * @param threads the executor that runs the check
      * @param loop runs tasks on the thread of the timers
      */
     public EligibilityWatch(String name, Check check, Timers timers, Executor threads, Executor loop) {
@@ -67,7 +67,7 @@ public final class EligibilityWatch {
         this.threads = threads;
         this.loop = loop;
         this.nextCall = timers.timer(this::callCheck);
-        this.timeout = timers.timer(this::timedOut);
+        this.timeout = timers.timer(this::onTimeout);
     }
 
     /** The last answer of the check. */
@@ -113,11 +113,11 @@ public final class EligibilityWatch {
         try {
             return check.question().call();
         } catch (Throwable e) {
-            return describe(e);
+            return toObjection(e);
         }
     }
 
-    private Objection describe(Throwable failure) {
+    private Objection toObjection(Throwable failure) {
         try {
             LOG.debug("{}: the eligibility check failed", name, failure);
             return new Objection(
@@ -138,7 +138,7 @@ public final class EligibilityWatch {
         }
     }
 
-    private void timedOut() {
+    private void onTimeout() {
         String time = Durations.text(check.atMost());
         publish(new Objection(
                 hasCallStarted
@@ -148,7 +148,7 @@ public final class EligibilityWatch {
     }
 
     private void publish(Objection found) {
-        log(found);
+        logIfVerdictChanged(found);
         if (!found.equals(answer)) {
             answer = found;
             List.copyOf(listeners).forEach(Runnable::run);
@@ -156,7 +156,7 @@ public final class EligibilityWatch {
     }
 
     /** Logs only changes of the verdict: a reason with a changing number would fill the log. */
-    private void log(Objection found) {
+    private void logIfVerdictChanged(Objection found) {
         boolean none = found.equals(Objection.NONE);
         if (none != logged.equals(Objection.NONE) || found.endsLead() != logged.endsLead()) {
             if (none) {

@@ -14,7 +14,7 @@ public final class Objections {
     private final List<EligibilityWatch> checks;
     private final BooleanSupplier leads;
     private final Consumer<ElectionAsk> election;
-    private final Runnable listener = this::changed;
+    private final Runnable listener = this::onCheckResultChanged;
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
 
     /**
@@ -30,7 +30,7 @@ public final class Objections {
     }
 
     /** Keeps the application's last eligibility request when the node restarts after a failure. */
-    public void continueAfter(Objections failed) {
+    public void inheritRequestFrom(Objections failed) {
         requested = failed.requested;
     }
 
@@ -38,7 +38,7 @@ public final class Objections {
     public void start() {
         checks.forEach(check -> check.addListener(listener));
         if (!checks.isEmpty() || !requested.eligible()) {
-            changed();
+            onCheckResultChanged();
         }
     }
 
@@ -48,23 +48,24 @@ public final class Objections {
     }
 
     /** Combines a request of the application with the checks' answers. */
-    public ElectionAsk requested(ElectionAsk.Eligible request) {
+    public ElectionAsk applyRequest(ElectionAsk.Eligible request) {
         requested = request;
-        return combined();
+        return combineObjections();
     }
 
-    private void changed() {
-        election.accept(combined());
+    private void onCheckResultChanged() {
+        election.accept(combineObjections());
         stepDownIfObjected();
     }
 
     /** Steps down after an election if a check has objected meanwhile. */
-    public void elected() {
+    public void onElected() {
         stepDownIfObjected();
     }
 
     private void stepDownIfObjected() {
-        // on a node that does not lead, this would shorten a stepDown(...) of the application
+        // Only a leader steps down here. On another node the request would shorten a pause that the application asked
+        // for with stepDown().
         if (leads.getAsBoolean()) {
             for (EligibilityWatch check : checks) {
                 if (check.answer().endsLead()) {
@@ -75,7 +76,7 @@ public final class Objections {
         }
     }
 
-    private ElectionAsk.Eligible combined() {
+    private ElectionAsk.Eligible combineObjections() {
         List<String> reasons = new ArrayList<>();
         if (!requested.eligible()) {
             reasons.add(requested.reason());

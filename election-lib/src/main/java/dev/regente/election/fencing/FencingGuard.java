@@ -50,7 +50,7 @@ public interface FencingGuard {
      * Records a token, so that no older leader is admitted any more. A new leader calls this before it reads the data
      * for its work: then all writes of older leaders are done and visible, and no others follow.
      *
-     * @throws StaleTokenException if a larger one was seen
+     * @throws StaleTokenException if a larger token was seen
      */
     default void seal(long token) {
         run(token, () -> {});

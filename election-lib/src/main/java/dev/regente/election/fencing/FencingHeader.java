@@ -30,7 +30,7 @@ public final class FencingHeader {
     /**
      * Returns the value of the header for a token.
      *
-     * @throws IllegalArgumentException if it is not a token
+     * @throws IllegalArgumentException if {@code token} is less than 1
      */
     public static String format(long token) {
         Tokens.check(token);
@@ -40,9 +40,9 @@ public final class FencingHeader {
     /**
      * Returns the token in a value of the header.
      *
-     * @param value null if there is no such header
-     * @throws IllegalArgumentException if it is missing or not the decimal digits of a token; the message can be sent
-     *     to the client
+     * @param value the value of the header, or null if the request has none
+     * @throws IllegalArgumentException if the value is missing or not the decimal digits of a token; the message can be
+     *     sent to the client
      */
     public static long parse(@Nullable String value) {
         if (value == null) {
@@ -54,13 +54,13 @@ public final class FencingHeader {
                 return Long.parseLong(digits);
             } catch (NumberFormatException e) {
                 // a number of nineteen digits may still be too large
-                throw notAToken();
+                throw createInvalidTokenError();
             }
         }
-        throw notAToken();
+        throw createInvalidTokenError();
     }
 
-    private static IllegalArgumentException notAToken() {
+    private static IllegalArgumentException createInvalidTokenError() {
         return new IllegalArgumentException(
                 "the header " + NAME + " is not a token: it must be a whole number from 1 to " + Long.MAX_VALUE);
     }

@@ -56,7 +56,7 @@ public final class FileGuard implements FencingGuard {
      *
      * @param file the token file, preferably on the file system of the guarded files. Only guards may write to it and
      *     to {@code FILE.lock}
-     * @throws UncheckedIOException if it can be neither read nor created, or is damaged
+     * @throws UncheckedIOException if the file can be neither read nor created, or is damaged
      */
     public static FileGuard open(Path file) {
         Path absolute = file.toAbsolutePath();
@@ -67,21 +67,22 @@ public final class FileGuard implements FencingGuard {
             AtomicFiles.createDirectories(absolute.getParent());
             FileGuard guard = new FileGuard(absolute.getParent().toRealPath().resolve(absolute.getFileName()));
             if (Files.exists(guard.file)) {
-                GuardLock.highest(guard.jvm, guard.file); // throws if it is damaged
+                GuardLock.readHighestToken(guard.jvm, guard.file); // throws if it is damaged
             } else if (!guard.jvm.isHeldByCurrentThread()) {
                 guard.create();
             }
             return guard;
         } catch (IOException e) {
-            throw new UncheckedIOException("the guard's file " + absolute + " cannot be opened: " + reason(e), e);
+            throw new UncheckedIOException(
+                    "the guard's file " + absolute + " cannot be opened: " + describeFailure(e), e);
         }
     }
 
     /**
-     * Returns a guard of the same file whose callers wait at most this long for the work of others. Then they get an
-     * {@link UncheckedIOException}, and their work was not started. Without a limit they wait until the others end.
+     * Returns a guard of the same file whose callers wait at most {@code longest} for the work of others. Then they get
+     * an {@link UncheckedIOException}, and their work was not started. Without a limit they wait until the others end.
      *
-     * @param longest greater than 0, and at most an hour
+     * @param longest the longest wait, which must be greater than 0 and at most an hour
      */
     public FileGuard waitAtMost(Duration longest) {
         Durations.check(longest, "longest wait");
@@ -112,7 +113,7 @@ public final class FileGuard implements FencingGuard {
         if (jvm.isHeldByCurrentThread()) {
             return callNested(token, work);
         }
-        GuardLock lock = admit(token);
+        GuardLock lock = lockAndAdmit(token);
         try {
             return work.run();
         } finally {
@@ -125,12 +126,12 @@ public final class FileGuard implements FencingGuard {
         if (token < outerToken) {
             throw new StaleTokenException(file.toString(), token, outerToken);
         } else if (token > outerToken) {
-            throw Tokens.nestedCallError(outerToken, token);
+            throw Tokens.createNestedCallError(outerToken, token);
         }
         return work.run();
     }
 
-    private GuardLock admit(long token) {
+    private GuardLock lockAndAdmit(long token) {
         GuardLock lock = null;
         boolean admitted = false;
         try {
@@ -144,7 +145,7 @@ public final class FileGuard implements FencingGuard {
             admitted = true;
             return lock;
         } catch (IOException e) {
-            throw new UncheckedIOException("the guard's file " + file + " cannot be used: " + reason(e), e);
+            throw new UncheckedIOException("the guard's file " + file + " cannot be used: " + describeFailure(e), e);
         } finally {
             if (lock != null && !admitted) {
                 lock.close();
@@ -152,7 +153,7 @@ public final class FileGuard implements FencingGuard {
         }
     }
 
-    private static String reason(IOException e) {
+    private static String describeFailure(IOException e) {
         if (e instanceof FileLockInterruptionException || e instanceof ClosedByInterruptException) {
             return "the thread was interrupted";
         }
@@ -164,9 +165,9 @@ public final class FileGuard implements FencingGuard {
     @Override
     public long highest() {
         try {
-            return GuardLock.highest(jvm, file);
+            return GuardLock.readHighestToken(jvm, file);
         } catch (IOException e) {
-            throw new UncheckedIOException("the guard's file " + file + " cannot be read: " + reason(e), e);
+            throw new UncheckedIOException("the guard's file " + file + " cannot be read: " + describeFailure(e), e);
         }
     }
 }

@@ -35,7 +35,7 @@ final class GuardLock {
         GuardWait.throwIfInterrupted();
         try {
             while (!jvm.tryLock(GuardWait.PAUSE_MILLIS)) {
-                wait.check("another thread of this process");
+                wait.warnOrTimeOut("another thread of this process");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -61,7 +61,7 @@ final class GuardLock {
      * Locks the token file, and writes the token into it if it is the largest so far.
      *
      * @return false if another process has locked the token file
-     * @throws StaleTokenException if it contains a larger token
+     * @throws StaleTokenException if the file contains a larger token
      */
     boolean admit(Path file, long token) throws IOException {
         synchronized (jvm.monitor()) {
@@ -78,13 +78,13 @@ final class GuardLock {
             if (token > seen.highest() || !seen.agree()) {
                 TokenFile.write(tokenFile, token);
             }
-            jvm.value(token);
+            jvm.setValue(token);
             return true;
         }
     }
 
     /** Returns the largest token in the token file, even while the file is locked. */
-    static long highest(JvmLock jvm, Path file) throws IOException {
+    static long readHighestToken(JvmLock jvm, Path file) throws IOException {
         synchronized (jvm.monitor()) {
             long heldToken = jvm.value();
             return heldToken >= 0 ? heldToken : TokenFile.read(file).highest();

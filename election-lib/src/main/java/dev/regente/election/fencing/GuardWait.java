@@ -32,23 +32,23 @@ final class GuardWait {
     /**
      * Throws if the wait has timed out. Warns after 1 s, 10 s, 100 s and so on.
      *
-     * @param owner who has the lock
+     * @param owner a description of the holder of the lock, for messages
      */
-    void check(String owner) throws IOException {
+    void warnOrTimeOut(String owner) throws IOException {
         long waited = NanoClock.nanos() - startNanos;
         if (waited >= longestNanos) {
-            throw new IOException(owner + " still holds the guard after " + seconds(waited) + " s");
+            throw new IOException(owner + " still holds the guard after " + toWholeSeconds(waited) + " s");
         }
         if (waited >= warningNanos) {
             warningNanos *= 10;
-            warnings.accept("waiting for the guard " + file + " for " + seconds(waited) + " s: " + owner
+            warnings.accept("waiting for the guard " + file + " for " + toWholeSeconds(waited) + " s: " + owner
                     + " still holds it. If that holder is paused or hangs, resume or stop it");
         }
     }
 
-    /** Checks the wait, and pauses before the next attempt. */
+    /** Calls {@link #warnOrTimeOut}, and then sleeps briefly before the next attempt. */
     void pause(String owner) throws IOException {
-        check(owner);
+        warnOrTimeOut(owner);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
         throwIfInterrupted();
     }
@@ -60,7 +60,7 @@ final class GuardWait {
         }
     }
 
-    private static long seconds(long nanos) {
+    private static long toWholeSeconds(long nanos) {
         return TimeUnit.NANOSECONDS.toSeconds(nanos);
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Guards the data of a relational database by a row with the largest token seen. Call {@link #admit} in your own
  * transaction: it compares the token with the row, and keeps the row locked until the transaction ends. So the writes
- * of the transaction are either committed before a newer token is known there, or not at all.
+ * of the transaction are either committed before a newer token is stored in the row, or not committed at all.
  *
  * <pre>{@code
  * JdbcGuard guard = JdbcGuard.of("orders");
@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * route by tenant. Methods that take a {@code Connection} use the table in that connection's schema, unless
  * {@link #inSchema} names one.
  *
- * <p>Immutable and thread-safe; holds no connection. Only the methods with a {@code limit} restrict times. With the
- * others, a leader that is paused inside a transaction blocks the next one for as long as the database allows.
+ * <p>Immutable and thread-safe; holds no connection. Only the methods with a {@code limit} parameter have time limits.
+ * With the others, a leader that is paused inside a transaction blocks the next one for as long as the database allows.
  */
 public final class JdbcGuard {
     /** The name of the table unless another is given. */
@@ -116,10 +116,10 @@ public final class JdbcGuard {
      * NUMBER(19)}.
      */
     public String tableDefinition() {
-        return definition(place.qualify(table), Dialect.OTHER);
+        return formatCreateTable(place.qualify(table), Dialect.OTHER);
     }
 
-    private static String definition(String name, Dialect dialect) {
+    private static String formatCreateTable(String name, Dialect dialect) {
         return "CREATE TABLE " + name + " (" + TokenRow.resourceColumn(dialect) + " VARCHAR(" + MAX_RESOURCE_LENGTH
                 + ") NOT NULL PRIMARY KEY, token " + (dialect == Dialect.ORACLE ? "NUMBER(19)" : "BIGINT")
                 + " NOT NULL)";
@@ -132,11 +132,12 @@ public final class JdbcGuard {
      * @throws SQLException if that fails
      */
     public void prepare(DataSource database) throws SQLException {
-        BorrowedConnection.call(database, it -> new TokenRow(find(database, it, place), resource, 0).addIfMissing(it));
+        BorrowedConnection.call(
+                database, it -> new TokenRow(findTable(database, it, place), resource, 0).addIfMissing(it));
     }
 
     /** Finds the table through a borrowed connection, which must not have used its transaction yet. */
-    private Table find(DataSource database, Connection connection, TablePlace where) throws SQLException {
+    private Table findTable(DataSource database, Connection connection, TablePlace where) throws SQLException {
         TenantTables tables = Tables.of(database, connection, where);
         Table known = tables.known(connection, where.qualify(table));
         if (known != null) {
@@ -146,7 +147,7 @@ public final class JdbcGuard {
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(true);
         try {
-            return tables.find(connection, where, where.qualify(table), JdbcGuard::definition);
+            return tables.find(connection, where, where.qualify(table), JdbcGuard::formatCreateTable);
         } finally {
             connection.setAutoCommit(autoCommit);
         }
@@ -156,13 +157,14 @@ public final class JdbcGuard {
      * Checks a token in the caller's transaction, and stores it if it is the largest. As the first statement it refuses
      * early; as the last one it holds the lock for the shortest time; both are correct.
      *
-     * <p>It protects this one transaction, and cannot see it end. If your code catches a deadlock, or runs DDL on
-     * MySQL, the database goes on in a new transaction without the lock: roll back after any error, or call this last.
+     * <p>The check protects only the current transaction, and cannot detect that it has ended. If your code catches a
+     * deadlock, or runs DDL on MySQL, the database goes on in a new transaction without the lock: roll back after any
+     * error, or call this last.
      *
-     * @param connection inside a transaction, that is without auto-commit
-     * @throws StaleTokenException if a larger token was seen: roll back
+     * @param connection a connection with an open transaction, that is, with auto-commit off
+     * @throws StaleTokenException if a larger token was seen; the caller must then roll back
      * @throws IllegalStateException if the connection is in auto-commit mode, or the row is missing
-     * @throws SQLException from the database: roll back
+     * @throws SQLException if the database fails; the caller must then roll back
      */
     public void admit(Connection connection, long token) throws SQLException {
         checkTransaction(connection, token);
@@ -182,8 +184,8 @@ public final class JdbcGuard {
             throws SQLException {
         checkTransaction(connection, token);
         Table known = Tables.of(database, connection, place).known(connection, place.qualify(table));
-        TokenRow row =
-                new TokenRow(known == null ? rowInConnectionSchema().table() : known, resource, waitSeconds(limit));
+        TokenRow row = new TokenRow(
+                known == null ? rowInConnectionSchema().table() : known, resource, computeStatementTimeout(limit));
         Runnable endLimit = IdleLimit.set(connection, limit);
         try {
             row.admit(connection, token);
@@ -194,7 +196,7 @@ public final class JdbcGuard {
         }
     }
 
-    private static int waitSeconds(@Nullable Duration limit) {
+    private static int computeStatementTimeout(@Nullable Duration limit) {
         if (limit == null) {
             return 0;
         }
@@ -219,10 +221,10 @@ public final class JdbcGuard {
      * Does work in a transaction of its own under a token: commits if it returns, rolls back if it throws.
      *
      * @throws StaleTokenException if a larger token was seen; the work was not started
-     * @throws SQLException from the database; or because the transaction ended during the work, as after an error that
-     *     the work has caught; or because the {@code DataSource} returned the connection of the caller's transaction.
-     *     Nothing was committed, unless the work itself committed, or it was the commit that failed (the connection
-     *     broke): then the work may or may not be there
+     * @throws SQLException if the database fails, if the transaction ended during the work (as after an error that the
+     *     work has caught), or if the {@code DataSource} returned the connection of the caller's transaction. Nothing
+     *     was committed, unless the work itself committed or the connection broke during the commit; in those cases the
+     *     outcome is unknown
      */
     public <T extends @Nullable Object, X extends Exception> T callInTransaction(
             DataSource database, long token, Work<T, X> work) throws SQLException, X {
@@ -245,7 +247,8 @@ public final class JdbcGuard {
 
         @Override
         public @Nullable Duration prepare(Connection connection) throws SQLException {
-            row = new TokenRow(find(database, connection, place.neverCreating()), resource, waitSeconds(limit));
+            row = new TokenRow(
+                    findTable(database, connection, place.neverCreating()), resource, computeStatementTimeout(limit));
             return limit;
         }
 
@@ -260,7 +263,7 @@ public final class JdbcGuard {
 
         @Override
         public boolean holds(Connection connection) throws SQLException {
-            return row.raise(connection, token);
+            return row.raiseToken(connection, token);
         }
     }
 
@@ -309,6 +312,6 @@ public final class JdbcGuard {
      * @throws IllegalStateException if the row is missing
      */
     public long highest(Connection connection) throws SQLException {
-        return rowInConnectionSchema().highest(connection);
+        return rowInConnectionSchema().queryHighestToken(connection);
     }
 }

@@ -40,13 +40,13 @@ public final class MemoryGuard implements FencingGuard {
     public <T extends @Nullable Object, X extends Exception> T call(long token, Work<T, X> work) throws X {
         Tokens.check(token);
         if (lock.getReadHoldCount() > 0 && token > highest) {
-            throw Tokens.nestedCallError(highest, token);
+            throw Tokens.createNestedCallError(highest, token);
         }
         raiseHighest(token);
         lock.readLock().lock();
         try {
             // from here on no larger token is admitted
-            refuseStale(token);
+            throwIfStale(token);
             return work.run();
         } finally {
             lock.readLock().unlock();
@@ -73,7 +73,7 @@ public final class MemoryGuard implements FencingGuard {
         }
     }
 
-    private void refuseStale(long token) {
+    private void throwIfStale(long token) {
         if (token < highest) {
             throw new StaleTokenException(resource, token, highest);
         }

@@ -31,8 +31,8 @@ final class TokenFile {
     }
 
     static Copies read(FileChannel file) throws IOException {
-        long first = token(FileBytes.read(file, 0, SIZE));
-        long second = token(FileBytes.read(file, SECOND_COPY, SIZE));
+        long first = decodeToken(FileBytes.read(file, 0, SIZE));
+        long second = decodeToken(FileBytes.read(file, SECOND_COPY, SIZE));
         if (first < 0 && second < 0) {
             throw new IOException("it is damaged: neither of its two copies of the token can be read. Restore it from a"
                     + " backup, or delete it once no process of an older leader is left");
@@ -41,7 +41,7 @@ final class TokenFile {
     }
 
     /** Returns the token in this copy, or -1 if the copy is damaged. */
-    private static long token(ByteBuffer copy) {
+    private static long decodeToken(ByteBuffer copy) {
         boolean whole = copy.remaining() == SIZE
                 && copy.getLong(0) == MAGIC
                 && copy.getInt(CHECKED_BYTES) == FileBytes.checksum(copy.slice(0, CHECKED_BYTES));

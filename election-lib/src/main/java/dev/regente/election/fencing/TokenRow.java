@@ -26,11 +26,13 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         return dialect == Dialect.ORACLE ? "\"RESOURCE\"" : "resource";
     }
 
-    private static String whereResource(Connection connection) throws SQLException {
+    private static String formatWhereClause(Connection connection) throws SQLException {
         return " WHERE " + resourceColumn(Dialect.of(connection)) + " = ?";
     }
 
-    /** Adds the row, unless it exists or another node does so at this moment. Returns whether it did. */
+    /**
+     * Adds the row, unless it exists or another node does so at this moment. Returns whether this call added the row.
+     */
     boolean addIfMissing(Connection connection) throws SQLException {
         if (exists(connection)) {
             return false;
@@ -47,19 +49,23 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private boolean exists(Connection connection) throws SQLException {
-        return !table.query(connection, "SELECT token FROM %s" + whereResource(connection), row -> true, resource)
+        return !table.query(connection, "SELECT token FROM %s" + formatWhereClause(connection), row -> true, resource)
                 .isEmpty();
     }
 
-    /** Locks the row against larger tokens until the transaction ends, or throws if it has one. */
+    /**
+     * Locks the row against larger tokens until the transaction ends, or throws if the row already has a larger token.
+     */
     void admit(Connection connection, long token) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        if (dialect == Dialect.POSTGRESQL ? admitShared(connection, token) : raise(connection, token)) {
+        if (dialect == Dialect.POSTGRESQL ? admitShared(connection, token) : raiseToken(connection, token)) {
             return;
         }
-        throw stale(
+        throw createStaleTokenException(
                 token,
-                dialect == Dialect.MYSQL ? lockOnMySql(connection, latestRowPrefix(connection)) : highest(connection));
+                dialect == Dialect.MYSQL
+                        ? lockOnMySql(connection, chooseLatestRowPrefix(connection))
+                        : queryHighestToken(connection));
     }
 
     /**
@@ -85,18 +91,18 @@ record TokenRow(Table table, String resource, int waitSeconds) {
             return seen.getAsLong() == token;
         }
         queryFirstLong(connection, "SELECT 1, pg_advisory_xact_lock" + LOCK_KEY, table.name(), key);
-        return raise(connection, token);
+        return raiseToken(connection, token);
     }
 
     /** Writes the token into the row. Returns false, and writes nothing, if the row has a larger one. */
-    boolean raise(Connection connection, long token) throws SQLException {
-        String set = "UPDATE " + table.name() + " SET token = ?" + whereResource(connection);
+    boolean raiseToken(Connection connection, long token) throws SQLException {
+        String set = "UPDATE " + table.name() + " SET token = ?" + formatWhereClause(connection);
         if (Dialect.of(connection) != Dialect.MYSQL) {
             return update(connection, set + " AND token <= ?", token, resource, token);
         }
         // The update count cannot be used: with useAffectedRows, the driver does not count a row that had the token
         // already.
-        String prefix = latestRowPrefix(connection);
+        String prefix = chooseLatestRowPrefix(connection);
         long seen = lockOnMySql(connection, prefix);
         if (seen > token) {
             return false;
@@ -115,7 +121,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
      * {@code innodb_snapshot_isolation}, MariaDB would refuse it whenever another guarded transaction has committed
      * since this one first read a table.
      */
-    private String latestRowPrefix(Connection connection) throws SQLException {
+    private String chooseLatestRowPrefix(Connection connection) throws SQLException {
         String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";
         boolean isOn = Dialect.isMariaDb(connection)
                 && Sql.limited(connection, waitSeconds, sql, new Object[0], show -> {
@@ -130,7 +136,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
 
     /** Locks the row and returns its token. On MySQL only a locking read is sure to return the latest version. */
     private long lockOnMySql(Connection connection, String prefix) throws SQLException {
-        return token(connection, prefix + selectToken(connection) + " FOR UPDATE");
+        return queryToken(connection, prefix + formatSelectToken(connection) + " FOR UPDATE");
     }
 
     /**
@@ -138,21 +144,21 @@ record TokenRow(Table table, String resource, int waitSeconds) {
      *
      * @throws IllegalStateException if there is no row
      */
-    long highest(Connection connection) throws SQLException {
-        return token(connection, selectToken(connection));
+    long queryHighestToken(Connection connection) throws SQLException {
+        return queryToken(connection, formatSelectToken(connection));
     }
 
-    private String selectToken(Connection connection) throws SQLException {
-        return "SELECT token FROM " + table.name() + whereResource(connection);
+    private String formatSelectToken(Connection connection) throws SQLException {
+        return "SELECT token FROM " + table.name() + formatWhereClause(connection);
     }
 
-    private long token(Connection connection, String select) throws SQLException {
+    private long queryToken(Connection connection, String select) throws SQLException {
         return queryFirstLong(connection, select, resource)
                 .orElseThrow(() -> new IllegalStateException("the table " + table.name() + " has no row for '"
                         + resource + "': call prepare(database) once before the first write"));
     }
 
-    private StaleTokenException stale(long token, long seen) {
+    private StaleTokenException createStaleTokenException(long token, long seen) {
         return new StaleTokenException("'" + resource + "'", token, seen);
     }
 

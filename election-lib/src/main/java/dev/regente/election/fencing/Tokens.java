@@ -10,7 +10,7 @@ final class Tokens {
         }
     }
 
-    static IllegalStateException nestedCallError(long outerToken, long token) {
+    static IllegalStateException createNestedCallError(long outerToken, long token) {
         return new IllegalStateException(
                 "cannot enter the guard with token " + token + " inside work that holds it with token " + outerToken
                         + ": the call would wait for itself. Finish the outer work first");

@@ -39,9 +39,10 @@ public final class AtomicFiles {
     }
 
     /**
-     * Creates a directory and its parents. An existing one may be a symbolic link, which early releases of Java 17 refuse.
+     * Creates a directory and its parents. An existing one may be a symbolic link, which early releases of Java 17
+     * refuse.
      *
-     * @throws IOException if that fails; its message names the file, if one is in place of a directory
+     * @throws IOException if the directory cannot be created; if a regular file is in the way, the message names it
      */
     public static void createDirectories(Path directory, FileAttribute<?>... attributes) throws IOException {
         if (Files.isDirectory(directory)) {
@@ -70,8 +71,9 @@ public final class AtomicFiles {
     }
 
     /**
-     * Gives a file to the owner of its directory: the user who runs a node cannot open what an administrator writes there. Does
-     * not follow symbolic links, which that user may have made.
+     * Changes the owner of a file to the owner of its directory, because the user who runs a node could not otherwise
+     * open a file that an administrator has written there. Does not follow symbolic links, which that user may have
+     * made.
      */
     public static void giveToOwnerOfDirectory(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
@@ -83,13 +85,13 @@ public final class AtomicFiles {
 
     /** Replaces a file by another atomically: a reader opens either the old file or the new one. */
     public static void replace(Path next, Path file) throws IOException {
-        withRetries(
+        runWithRetries(
                 WINDOWS,
                 () -> Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
     }
 
     /** Retries an operation. On Windows a file cannot be renamed while a virus scanner or an indexer has it open. */
-    static void withRetries(boolean mayBeHeld, FileOperation operation) throws IOException {
+    static void runWithRetries(boolean mayBeHeld, FileOperation operation) throws IOException {
         for (int tries = 1; ; tries++) {
             try {
                 operation.run();
@@ -112,13 +114,13 @@ public final class AtomicFiles {
     public static void makeDurable(Path directory) throws IOException {
         Boolean forceable = FORCEABLE.get(directory);
         if (forceable == null) {
-            FORCEABLE.put(directory, canForce(directory));
+            FORCEABLE.put(directory, tryForce(directory));
         } else if (forceable) {
             force(directory);
         }
     }
 
-    private static boolean canForce(Path directory) {
+    private static boolean tryForce(Path directory) {
         try {
             force(directory);
             return true;

@@ -15,7 +15,7 @@ public final class FileBytes {
 
     private FileBytes() {}
 
-    /** Reads this many bytes from a position, or fewer if the file ends. */
+    /** Reads {@code length} bytes from a position, or fewer if the file ends. */
     public static ByteBuffer read(FileChannel file, long position, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         int count = 0;
@@ -33,7 +33,10 @@ public final class FileBytes {
         }
     }
 
-    /** Creates or overwrites a file with these parts, one after the other. Its content is durable on return, its name is not. */
+    /**
+     * Creates or overwrites a file with these parts, one after the other. On return the content is durable, but the
+     * directory entry is not yet.
+     */
     public static void create(Path file, ByteBuffer... parts) throws IOException {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {

@@ -53,7 +53,7 @@ public final class JvmLock {
         return name;
     }
 
-    private State state() {
+    private State readState() {
         String text = SHARED.getProperty(name);
         return text == null ? null : State.parse(text);
     }
@@ -73,7 +73,7 @@ public final class JvmLock {
     /** Takes the lock if it is free. Another thread may unlock it. */
     public boolean tryLock() {
         synchronized (name) {
-            boolean free = state() == null;
+            boolean free = readState() == null;
             if (free) {
                 setState(new State(currentThread(), 0, NO_VALUE));
             }
@@ -92,17 +92,17 @@ public final class JvmLock {
             if (tryLock()) {
                 return true;
             }
-            State now = state();
+            State now = readState();
             setState(new State(now.owner, now.waiting + 1, now.value));
             boolean acquired = false;
             try {
-                if (state().owner != NOBODY) {
+                if (readState().owner != NOBODY) {
                     name.wait(millis);
                 }
-                acquired = state().owner == NOBODY;
+                acquired = readState().owner == NOBODY;
                 return acquired;
             } finally {
-                State latest = state();
+                State latest = readState();
                 setState(new State(acquired ? currentThread() : latest.owner, latest.waiting - 1, latest.value));
             }
         }
@@ -111,7 +111,7 @@ public final class JvmLock {
     /** Releases the lock. */
     public void unlock() {
         synchronized (name) {
-            setState(new State(NOBODY, state().waiting, NO_VALUE));
+            setState(new State(NOBODY, readState().waiting, NO_VALUE));
             name.notifyAll();
         }
     }
@@ -119,7 +119,7 @@ public final class JvmLock {
     /** Whether this thread took the lock. */
     public boolean isHeldByCurrentThread() {
         synchronized (name) {
-            State now = state();
+            State now = readState();
             return now != null && now.owner == currentThread();
         }
     }
@@ -127,15 +127,15 @@ public final class JvmLock {
     /** Returns the number that the owner shares with all threads of this JVM; negative if there is none. */
     public long value() {
         synchronized (name) {
-            State now = state();
+            State now = readState();
             return now == null ? NO_VALUE : now.value;
         }
     }
 
     /** Sets {@link #value} for as long as the lock is held; negative for none. */
-    public void value(long value) {
+    public void setValue(long value) {
         synchronized (name) {
-            State now = state();
+            State now = readState();
             setState(new State(now.owner, now.waiting, value));
         }
     }

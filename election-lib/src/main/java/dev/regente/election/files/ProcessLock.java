@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentMap;
 public final class ProcessLock {
     /** The locked bytes. On Windows other processes cannot read them. */
     public enum Range {
-        /** All bytes, for files that serve only as locks. Compatible with versions before this class. */
+        /** All bytes, for files that serve only as locks. Older releases lock this range too. */
         ALL(0, Long.MAX_VALUE),
         /** One byte beyond the end of any file, for files with data. */
         BEHIND_DATA(1L << 62, 1);

@@ -22,7 +22,7 @@ public final class ClockRate {
     private Message fastest;
     /** The fastest message of the previous second; null if there is none. */
     private Message previous;
-    /** The differences of the last seconds, while all exceed the limit in the same direction. */
+    /** The rate differences of the last seconds, kept only while all of them exceed the limit in the same direction. */
     private final List<Double> excesses = new ArrayList<>();
 
     /** The time of receipt and the delay of a message. Two clocks measure the delay, so only differences have a meaning. */
@@ -40,12 +40,12 @@ public final class ClockRate {
     /**
      * Adds the times of one message.
      *
-     * @param sentNanos by the clock of the sender
-     * @param receivedNanos by the clock of this node
-     * @return by how many parts per million the sender's clock has been slower than this one for some seconds, negative if it was
-     *     faster; 0 if the difference is normal or not known yet
+     * @param sentNanos the time of sending, by the sender's clock
+     * @param receivedNanos the time of receipt, by this node's clock
+     * @return by how many parts per million the sender's clock has been slower than this one for some seconds, negative
+     *     if it was faster; 0 if the difference is normal or not known yet
      */
-    public long slowerPpm(long sentNanos, long receivedNanos) {
+    public long recordAndMeasureDriftPpm(long sentNanos, long receivedNanos) {
         Message message = new Message(receivedNanos, receivedNanos - sentNanos);
         if (receivedNanos - lastReceived > SECOND_NANOS) {
             fastest = null;
@@ -57,14 +57,14 @@ public final class ClockRate {
             fastest = message.lagNanos() - fastest.lagNanos() < 0 ? message : fastest;
             return 0;
         }
-        long found = previous == null ? 0 : compare();
+        long found = previous == null ? 0 : compareLastTwoSeconds();
         previous = fastest;
         fastest = message;
         secondEnds = receivedNanos + SECOND_NANOS;
         return found;
     }
 
-    private long compare() {
+    private long compareLastTwoSeconds() {
         double ppm = (fastest.lagNanos() - previous.lagNanos())
                 * MILLION
                 / (fastest.receivedNanos() - previous.receivedNanos());

@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param afterNanos the monotonic clock after the others were read
  */
 public record ClockReading(long beforeNanos, long wallNanos, long uptimeNanos, long afterNanos) {
-    /** The system does not report its uptime. */
+    /** The value of {@code uptimeNanos} if the system does not report its uptime. */
     public static final long NO_UPTIME = -1;
 
     private static final double NANOS = 1e9;
@@ -27,11 +27,11 @@ public record ClockReading(long beforeNanos, long wallNanos, long uptimeNanos, l
     static ClockReading now(Path uptime) {
         long before = NanoClock.nanos();
         long wall = NanoClock.wallMillis() * 1_000_000L;
-        long up = uptime == null ? NO_UPTIME : uptimeNanos(uptime);
+        long up = uptime == null ? NO_UPTIME : readUptimeNanos(uptime);
         return new ClockReading(before, wall, up, NanoClock.nanos());
     }
 
-    private static long uptimeNanos(Path file) {
+    private static long readUptimeNanos(Path file) {
         try {
             String seconds = Files.readString(file, StandardCharsets.US_ASCII).split(" ", 2)[0];
             return (long) (Double.parseDouble(seconds) * NANOS);

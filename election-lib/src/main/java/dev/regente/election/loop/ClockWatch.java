@@ -24,21 +24,24 @@ public final class ClockWatch {
     private ClockReading last;
 
     /** Returns for how long the monotonic clock was stopped since the last call; 0 if it was not. */
-    public long gapNanos() {
+    public long measureStoppedNanos() {
         if (last != null && !CORRECTS_WALL_ALONE && !needsReading()) {
             return 0;
         }
         last = ClockReading.now(uptime);
-        return detector.gapNanos(last);
+        return detector.measureStoppedNanos(last);
     }
 
-    /** Whether the last gap may be a suspension of the machine; otherwise the wall clock was set. */
+    /**
+     * Returns whether the last detected stop may have been a suspension of the machine; otherwise the wall clock was
+     * set.
+     */
     public boolean maybeSuspended() {
         return uptime == null || detector.wasSuspended();
     }
 
-    /** Describes the most likely cause of the last gap. */
-    public String cause() {
+    /** Describes the most likely cause of the last detected stop. */
+    public String describeCause() {
         return detector.wasSuspended()
                 ? "the machine was suspended"
                 : "the wall clock was set forward, or the machine was suspended";

@@ -9,12 +9,12 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Converts a duration to nanoseconds, from 0 to a hundred years. */
+    /** Converts a duration to nanoseconds, clamped to the range from 0 to a hundred years. */
     public static long nanos(Duration duration) {
         return duration.isNegative() ? 0 : (duration.compareTo(HUNDRED_YEARS) > 0 ? HUNDRED_YEARS : duration).toNanos();
     }
 
-    /** Converts a duration to text without rounding, so that different durations have different texts. */
+    /** Formats a duration, such as "500 ms", without rounding, so that different durations have different texts. */
     public static String text(Duration duration) {
         if (duration.abs().compareTo(HUNDRED_YEARS) > 0) {
             return duration.toHours() + " h";

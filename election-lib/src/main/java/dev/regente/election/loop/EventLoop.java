@@ -20,7 +20,7 @@ public final class EventLoop implements Timers {
 
     /** Handles the events of a channel; attached to its selection key. */
     public interface Selected {
-        /** The channel is ready. Called on the loop. */
+        /** Called when the channel is ready for I/O. Called on the loop. */
         void ready(SelectionKey key);
     }
 
@@ -28,12 +28,16 @@ public final class EventLoop implements Timers {
     @FunctionalInterface
     public interface Owner {
         /**
-         * An event or the selector has failed, so that the state of this loop and of everything on it may be half changed. The loop
-         * handles no more events. There may be no free memory: after a failure of this method, it is called again until it returns.
+         * Called when an event handler or the selector has thrown, which may have left the loop and its users in an
+         * inconsistent state. The loop handles no more events. Memory may be exhausted, so if this method throws, it is
+         * called again until it returns.
          */
         void failed(Throwable e);
 
-        /** The loop has ended, and its sockets are closed. After a failure of this method, it is called again until it returns. */
+        /**
+         * Called when the loop has ended and its sockets are closed. If this method throws, it is called again until it
+         * returns.
+         */
         default void ended() {}
     }
 
@@ -58,7 +62,7 @@ public final class EventLoop implements Timers {
     public EventLoop(String name, Owner owner) throws IOException {
         this.selector = Selector.open();
         this.owner = owner;
-        this.thread = new SupervisedThread(name, this::turn, this::fail);
+        this.thread = new SupervisedThread(name, this::runIteration, this::fail);
     }
 
     /** Starts the thread. */
@@ -101,7 +105,7 @@ public final class EventLoop implements Timers {
         afterEvent.add(task);
     }
 
-    /** Returns the monotonic nanoseconds at the start of the event or the last {@link #refresh}. Call it on the loop only. */
+    /** Returns the monotonic nanoseconds at the start of the event or the last {@link #refreshTime}. Call it on the loop only. */
     @Override
     public long now() {
         return now;
@@ -111,7 +115,7 @@ public final class EventLoop implements Timers {
      * Reads the clock again. Call it before measuring from the receipt of a message: the process may have been paused since the
      * start of the event. Call it on the loop only.
      */
-    public void refresh() {
+    public void refreshTime() {
         now = NanoClock.nanos();
     }
 
@@ -126,7 +130,7 @@ public final class EventLoop implements Timers {
     }
 
     /** Handles what is due now. Returns false at the end of the loop. */
-    private boolean turn() throws Throwable {
+    private boolean runIteration() throws Throwable {
         if (stopped) {
             close();
             owner.ended();
@@ -134,7 +138,8 @@ public final class EventLoop implements Timers {
         }
         // in an interrupted thread, the selector would never block
         Thread.interrupted();
-        // read before the poll: a select that a pause has interrupted returns without a look at the sockets
+        // Read the time before polling, because a select that was interrupted by a pause of the process returns without
+        // checking the sockets.
         long polledNanos = NanoClock.nanos();
         try {
             select();
@@ -165,7 +170,7 @@ public final class EventLoop implements Timers {
     }
 
     private void select() throws IOException {
-        LoopTimer first = timers.first();
+        LoopTimer first = timers.findFirstDue();
         long left = first == null ? Long.MAX_VALUE : first.dueNanos() - NanoClock.nanos();
         if (left <= 0 || !tasks.isEmpty()) {
             selector.selectNow(this::ready);
@@ -187,9 +192,9 @@ public final class EventLoop implements Timers {
     }
 
     private void fireTimers(long polledNanos) {
-        for (LoopTimer first = timers.first();
+        for (LoopTimer first = timers.findFirstDue();
                 first != null && first.dueNanos() - polledNanos <= 0;
-                first = timers.first()) {
+                first = timers.findFirstDue()) {
             runEvent(first::fire);
         }
     }
@@ -197,7 +202,7 @@ public final class EventLoop implements Timers {
     private void runEvent(Runnable work) {
         // an interrupt from the previous event would close the sockets that this one reads
         Thread.interrupted();
-        refresh();
+        refreshTime();
         work.run();
         while (!afterEvent.isEmpty()) {
             afterEvent.poll().run();

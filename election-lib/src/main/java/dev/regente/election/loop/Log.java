@@ -7,9 +7,10 @@ import org.slf4j.helpers.MessageFormatter;
 import org.slf4j.spi.LocationAwareLogger;
 
 /**
- * A logger for which the threads of a node never wait, because an appender may block, for instance on a full pipe. The lines of a
- * {@link SupervisedThread} are formatted at the call and pass through the {@link LogQueue}. Other threads, such as those of starts and
- * jobs, log directly, so that their lines keep the thread's name and context. Arguments are those of SLF4J. Thread-safe.
+ * A logger that never blocks the threads of a node, although an appender may block, for instance on a full pipe. The
+ * lines of a {@link SupervisedThread} are formatted at the call and pass through the {@link LogQueue}. Other threads,
+ * such as those that start a node or run a job, log directly, so that their lines keep the thread's name and context.
+ * Arguments are those of SLF4J. Thread-safe.
  */
 public final class Log {
     private final Logger logger;
@@ -74,10 +75,10 @@ public final class Log {
         }
     }
 
-    /** Uses only what SLF4J 1.7 has too: an application's build may choose that version. */
+    /** Writes a line with only the API of SLF4J 1.7, because an application's build may choose that version. */
     private void write(int level, String text, Throwable cause) {
         if (logger instanceof LocationAwareLogger located) {
-            // a pattern with the class or line of a direct call shows the caller of this class
+            // Passing this class name makes the %class and %line patterns show the caller of this class.
             located.log(null, Log.class.getName(), level, text, null, cause);
             return;
         }

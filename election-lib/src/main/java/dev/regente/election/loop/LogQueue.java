@@ -7,8 +7,9 @@ import java.util.function.LongConsumer;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes log lines in order, on a thread that exists only while lines wait. A full queue drops new lines, and reports their number at
- * the place of the gap. A JVM that exits waits for the queue as {@link #flush} does. Thread-safe.
+ * Writes log lines in order, on a thread that exists only while lines wait. A full queue drops new lines, and reports
+ * their number at the place in the log where they are missing. A JVM that exits waits for the queue as {@link #flush}
+ * does. Thread-safe.
  */
 public final class LogQueue {
     /** The queue of this process. */
@@ -41,13 +42,13 @@ public final class LogQueue {
     private final LongConsumer reportDropped;
 
     // guarded by the monitor, which is never held while a line is written
-    /** The first line is the one that is being written. */
+    /** The queued lines. The first is the one that is being written. */
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
 
     private boolean hasWriter;
     private long lineBeganNanos;
 
-    /** @param capacity 2 or more */
+    /** @param capacity the largest number of queued lines; must be at least 2 */
     LogQueue(int capacity, LongConsumer reportDropped) {
         this.capacity = capacity;
         this.reportDropped = reportDropped;
@@ -66,30 +67,31 @@ public final class LogQueue {
     }
 
     private void startWriter() {
-        // registered only while lines wait, because a lasting hook would keep the classes of an undeployed application
+        // The hook is registered only while lines are queued, because a permanent hook would keep the classes of an
+        // undeployed application in memory.
         Thread atExit = new Thread(this::flush, "regente-log-flush");
         Runnable register = () -> Runtime.getRuntime().addShutdownHook(atExit);
         Runnable unregister = () -> Runtime.getRuntime().removeShutdownHook(atExit);
         lineBeganNanos = NanoClock.nanos();
-        hasWriter = attempt(0, () -> Waits.inBackground("regente-log", () -> writeAll(unregister)));
+        hasWriter = tryRun(0, () -> Waits.inBackground("regente-log", () -> writeAll(unregister)));
         if (hasWriter) {
-            attempt(0, register);
+            tryRun(0, register);
         }
     }
 
     private void writeAll(Runnable atEnd) {
-        for (Line line = next(false); line != null; line = next(true)) {
-            attempt(NO_MEMORY_NANOS, line.write);
+        for (Line line = advanceToNextLine(false); line != null; line = advanceToNextLine(true)) {
+            tryRun(NO_MEMORY_NANOS, line.write);
             if (line.droppedAfter > 0) {
-                attempt(NO_MEMORY_NANOS, line);
+                tryRun(NO_MEMORY_NANOS, line);
             }
             line.written.complete(null);
         }
-        attempt(0, atEnd);
+        tryRun(0, atEnd);
     }
 
     /** Returns the line to write, or null if the writer is to end. */
-    private synchronized Line next(boolean isFirstWritten) {
+    private synchronized Line advanceToNextLine(boolean isFirstWritten) {
         if (isFirstWritten) {
             lines.remove();
         }
@@ -102,7 +104,7 @@ public final class LogQueue {
      * Runs a task, and returns false if it throws. Such a failure cannot be logged: it comes from an appender, from
      * starting a thread, or from a shutdown hook while the JVM exits.
      */
-    private static boolean attempt(long noMemoryNanos, Runnable task) {
+    private static boolean tryRun(long noMemoryNanos, Runnable task) {
         try {
             SupervisedThread.insist(noMemoryNanos, task);
             return true;

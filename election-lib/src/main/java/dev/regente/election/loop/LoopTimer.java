@@ -19,7 +19,10 @@ public final class LoopTimer {
         this.action = action;
     }
 
-    /** Starts the timer, which fires once, this long after the start of the present event. Replaces an earlier start. */
+    /**
+     * Starts the timer, which fires once, {@code delayNanos} after the start of the present event. Replaces an earlier
+     * start.
+     */
     public void start(long delayNanos) {
         dueNanos = timers.now() + Math.max(0, delayNanos);
         started = true;

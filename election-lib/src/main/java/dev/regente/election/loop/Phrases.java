@@ -9,17 +9,17 @@ import java.util.List;
 public final class Phrases {
     private Phrases() {}
 
-    /** Returns "node 2". */
+    /** Formats a node for a message, as in "node 2". */
     public static String node(NodeId id) {
         return "node " + id.number();
     }
 
-    /** Returns "node 2", "nodes 2 and 3" or "nodes 2, 3 and 4". */
+    /** Formats several nodes for a message, as in "node 2", "nodes 2 and 3" or "nodes 2, 3 and 4". */
     public static String nodes(Collection<NodeId> ids) {
         return ids.isEmpty() ? "no node" : (ids.size() == 1 ? "node " : "nodes ") + numbers(ids, "and");
     }
 
-    /** Returns "2, 3 or 4" for the conjunction "or". There must be at least one node. */
+    /** Formats node numbers as a list, as in "2, 3 or 4" for the conjunction "or". There must be at least one node. */
     public static String numbers(Collection<NodeId> ids, String conjunction) {
         List<String> all = ids.stream().map(id -> Integer.toString(id.number())).toList();
         String last = all.get(all.size() - 1);

@@ -17,7 +17,7 @@ public final class PolledTimers implements Timers {
 
     /** Fires the first timer if it is due. Returns the nanoseconds until the next call is due; {@link Long#MAX_VALUE} for never. */
     public long fireNext() {
-        LoopTimer first = queue.first();
+        LoopTimer first = queue.findFirstDue();
         long left = first == null ? Long.MAX_VALUE : Math.max(0, first.dueNanos() - now());
         if (left == 0) {
             first.fire();

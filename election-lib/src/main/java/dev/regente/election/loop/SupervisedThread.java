@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * an earlier call has begun. This class allocates nothing after its creation.
  */
 public final class SupervisedThread {
-    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    /** The logger keeps the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.loop.LastingThread");
 
     private static final long PAUSE_NANOS = 10_000_000L;
@@ -74,7 +74,7 @@ public final class SupervisedThread {
         return !thread.isAlive();
     }
 
-    /** Returns what the thread does at this moment. */
+    /** Returns the current stack trace of the thread. */
     public StackTraceElement[] stackTrace() {
         return thread.getStackTrace();
     }
@@ -115,7 +115,7 @@ public final class SupervisedThread {
      * Runs a task on the calling thread, and retries it after each {@code OutOfMemoryError}. Use it for work that must
      * not be skipped, such as delivering a result that another thread waits for.
      *
-     * @param longestNanos passes on the error after this time
+     * @param longestNanos how long to retry; after this time the error is rethrown
      */
     public static void insist(long longestNanos, Runnable task) {
         long start = NanoClock.nanos();

@@ -1,12 +1,13 @@
 package dev.regente.election.loop;
 
 /**
- * Detects that the machine was suspended: its monotonic clock, which measures leases, may have stopped while other clocks
- * continued. Reads no clock itself. Not thread-safe.
+ * Detects that the machine was suspended: its monotonic clock, which measures leases, may have stopped while other
+ * clocks continued. Reads no clock itself. Not thread-safe.
  *
- * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership without need, but the opposite
- * error would permit two leaders. A clock that is set back or corrected slowly is no gap. Linux corrects both clocks together;
- * Windows corrects only the wall clock, which then runs up to 50 % faster for minutes.
+ * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership without need,
+ * but the opposite error would permit two leaders. A clock that is set back or corrected slowly does not count as a
+ * suspension. Linux corrects both clocks together; Windows corrects only the wall clock, which then runs up to 50 %
+ * faster for minutes.
  */
 public final class SuspensionDetector {
     private final long toleranceNanos;
@@ -17,9 +18,10 @@ public final class SuspensionDetector {
     /**
      * Creates a detector that has no clock reading yet.
      *
-     * @param toleranceNanos smaller gaps are ignored: more than the resolution of the clocks, and much less than a lease
-     * @param correctsWallAlone whether the system corrects only the wall clock. Readings must then be frequent: up to half of the
-     *     time between them counts as a correction
+     * @param toleranceNanos the longest stop that is ignored. It should be more than the resolution of the clocks, and
+     *     much less than a lease
+     * @param correctsWallAlone whether the system corrects only the wall clock. Readings must then be frequent: up to
+     *     half of the time between them counts as a correction
      */
     public SuspensionDetector(long toleranceNanos, boolean correctsWallAlone) {
         this.toleranceNanos = toleranceNanos;
@@ -31,7 +33,7 @@ public final class SuspensionDetector {
      *
      * @return the estimated time for which the monotonic clock was stopped in between; 0 if it was not
      */
-    public long gapNanos(ClockReading now) {
+    public long measureStoppedNanos(ClockReading now) {
         ClockReading previous = last;
         last = now;
         if (previous == null) {

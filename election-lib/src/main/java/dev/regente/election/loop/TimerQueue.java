@@ -10,7 +10,7 @@ final class TimerQueue {
     private final TreeSet<LoopTimer> queue = new TreeSet<>(TimerQueue::compare);
     private long nextNumber;
 
-    /** Compares differences, because times may overflow. */
+    /** Orders timers by their due time. Times are compared by subtraction, because they may overflow. */
     private static int compare(LoopTimer a, LoopTimer b) {
         int byMoment = Long.signum(a.queuedNanos - b.queuedNanos);
         return byMoment != 0 ? byMoment : Long.compare(a.number, b.number);
@@ -25,7 +25,7 @@ final class TimerQueue {
     }
 
     /** Returns the timer that is due first, or null. */
-    LoopTimer first() {
+    LoopTimer findFirstDue() {
         while (!queue.isEmpty()) {
             LoopTimer first = queue.first();
             if (first.isStarted() && first.dueNanos() == first.queuedNanos) {

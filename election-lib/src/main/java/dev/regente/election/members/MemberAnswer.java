@@ -11,7 +11,7 @@ public sealed interface MemberAnswer {
     /** A majority has stored the change. */
     record Done() implements MemberAnswer {}
 
-    /** The change is not done yet: ask again. */
+    /** The change is not complete yet; the client must repeat its request. */
     record Wait(String reason) implements MemberAnswer {
         /** The answer of a node that knows no leader. */
         static final Wait NO_LEADER = new Wait("there is no leader; a majority of the voters must run");
@@ -20,7 +20,7 @@ public sealed interface MemberAnswer {
     /** The request will not be carried out. */
     record Refused(String reason) implements MemberAnswer {}
 
-    /** Another node leads: ask that one. */
+    /** Another node is the leader; the client must send its request to that node. */
     record Redirect(NodeId leader, String address) implements MemberAnswer {}
 
     /** The answering node is not a member. It returns the addresses of the members that it knows. */
@@ -29,7 +29,8 @@ public sealed interface MemberAnswer {
     /**
      * The members that the node knows.
      *
-     * @param behind the voters that must store them before the next change; only a leader names any
+     * @param behind the voters that must still store this list before the next change; empty unless the answer comes
+     *     from the leader
      */
     record Listing(List<Line> members, List<NodeId> behind) implements MemberAnswer {
         /** The leader that the node knows. */
@@ -49,7 +50,10 @@ public sealed interface MemberAnswer {
     record Line(NodeId id, Roster.Role role, String address, String state) {
         /** The prefix of the leader's state. */
         static final String LEADS = "leads, ";
-        /** The state of a node that still answers requests, but has left the election because its disk is stale. */
+        /**
+         * The state of a node that still answers requests, but has left the election because its data directory is
+         * outdated.
+         */
         static final String STALE = "answers, but its disk is stale";
     }
 }

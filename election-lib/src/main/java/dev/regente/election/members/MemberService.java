@@ -49,10 +49,10 @@ public final class MemberService {
         List<Member> members();
 
         /** Why the members of this cluster can never change; empty if they can. */
-        Optional<String> whyFixed();
+        Optional<String> findReasonMembersAreFixed();
 
         /** Returns why an attached kernel cannot switch to these members yet; empty if all can. */
-        Optional<String> whyNotYet(Roster next);
+        Optional<String> findReasonToWait(Roster next);
 
         /** Hands a request to the kernel, which handles it at once. */
         void ask(Ask ask);
@@ -114,7 +114,7 @@ public final class MemberService {
                     .orElse(Wait.NO_LEADER);
         }
         MemberAnswer answer = rights.refusal(asker, change, kernel.record().removedMembers())
-                .or(host::whyFixed)
+                .or(host::findReasonMembersAreFixed)
                 .<MemberAnswer>map(Refused::new)
                 .orElseGet(() -> change(change));
         log(change, asker, answer);
@@ -314,7 +314,7 @@ public final class MemberService {
 
     /** Asks the kernel to change the members. Returns what the change is waiting for now. */
     private MemberAnswer request(List<Member> members, String step) {
-        Optional<String> reason = host.whyNotYet(new Configuration(0, 0, members).roster(self));
+        Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, members).roster(self));
         if (reason.isPresent()) {
             return new Wait(reason.get());
         }

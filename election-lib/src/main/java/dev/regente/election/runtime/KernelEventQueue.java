@@ -41,7 +41,7 @@ final class KernelEventQueue {
         try {
             for (Runnable next = ended ? null : event; next != null; next = waiting.poll()) {
                 if (!clockFrozen) {
-                    loop.refresh();
+                    loop.refreshTime();
                 }
                 next.run();
             }
@@ -74,7 +74,7 @@ final class KernelEventQueue {
         if (!clockFrozen) {
             checkClocks.run();
         }
-        loop.refresh();
+        loop.refreshTime();
         clockFrozen = true;
     }
 

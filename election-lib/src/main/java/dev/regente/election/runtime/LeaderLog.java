@@ -200,7 +200,7 @@ final class LeaderLog {
         }
         long slower = clockRates
                 .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
-                .slowerPpm(sentNanos, now);
+                .recordAndMeasureDriftPpm(sentNanos, now);
         if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
             warn.accept(": the clock of " + Phrases.node(leader) + " has been running " + percent(Math.abs(slower))
                     + " % "

@@ -107,14 +107,14 @@ final class NodeWatch implements LeaderLog.View {
 
     /** Tells the kernels if the monotonic clock stood still, as in a suspended machine. */
     void checkClocks() {
-        long gap = clocks.gapNanos();
+        long gap = clocks.measureStoppedNanos();
         if (gap > 0) {
             LOG.warn(
                     "{}: the wall clock jumped ahead by {} ms: {}. If this node is the leader, it steps down,"
                             + " because its lease may have expired",
                     logName,
                     gap / 1_000_000,
-                    clocks.cause());
+                    clocks.describeCause());
             if (clocks.maybeSuspended()) {
                 peerClocks.monotonicClockStopped();
             }

@@ -25,7 +25,7 @@ class CheckThreadsTest {
     /** On a busy machine the next call is due before the thread that has passed on the last answer is idle. */
     @Test
     void oneCheckUsesOneThread() {
-        Executor check = threads.forCheck();
+        Executor check = threads.createExecutorForCheck();
         CompletableFuture<Thread> first = CompletableFuture.supplyAsync(this::hang, check);
         CompletableFuture<Thread> next = CompletableFuture.supplyAsync(Thread::currentThread, check);
 
@@ -36,9 +36,9 @@ class CheckThreadsTest {
 
     @Test
     void hangingCheckDelaysNoOther() {
-        CompletableFuture<Thread> hangs = CompletableFuture.supplyAsync(this::hang, threads.forCheck());
+        CompletableFuture<Thread> hangs = CompletableFuture.supplyAsync(this::hang, threads.createExecutorForCheck());
 
-        CompletableFuture.runAsync(() -> {}, threads.forCheck()).join();
+        CompletableFuture.runAsync(() -> {}, threads.createExecutorForCheck()).join();
 
         assertThat(hangs).isNotDone();
     }

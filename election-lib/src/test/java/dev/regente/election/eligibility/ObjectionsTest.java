@@ -39,12 +39,12 @@ class ObjectionsTest {
         node = new Objection("no database", false);
         timers.advance(S);
         assertThat(last()).isEqualTo(new ElectionAsk.Eligible(false, "no database"));
-        assertThat(objections.requested(new ElectionAsk.Eligible(false, "cold cache")))
+        assertThat(objections.applyRequest(new ElectionAsk.Eligible(false, "cold cache")))
                 .isEqualTo(new ElectionAsk.Eligible(false, "cold cache; no database"));
         node = Objection.NONE;
         timers.advance(S);
         assertThat(last()).isEqualTo(new ElectionAsk.Eligible(false, "cold cache"));
-        assertThat(objections.requested(new ElectionAsk.Eligible(true, "warm")))
+        assertThat(objections.applyRequest(new ElectionAsk.Eligible(true, "warm")))
                 .isEqualTo(new ElectionAsk.Eligible(true, "warm"));
     }
 
@@ -70,7 +70,7 @@ class ObjectionsTest {
         assertThat(asked).noneMatch(ElectionAsk.StepDown.class::isInstance);
         // it won before the check failed, and was confirmed afterwards
         leads = true;
-        objections.elected();
+        objections.onElected();
         assertThat(last()).isEqualTo(new ElectionAsk.StepDown(0, "no database"));
     }
 

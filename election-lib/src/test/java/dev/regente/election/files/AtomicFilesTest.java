@@ -30,14 +30,14 @@ class AtomicFilesTest {
     @Test
     void renameIsRetriedWhileFileIsInUse() throws IOException {
         AtomicInteger left = new AtomicInteger(3);
-        AtomicFiles.withRetries(true, failing(left));
+        AtomicFiles.runWithRetries(true, failing(left));
         assertThat(left).hasValue(-1);
     }
 
     @Test
     void failureIsReportedAtOnceWithoutRetries() {
         AtomicInteger left = new AtomicInteger(3);
-        assertThatThrownBy(() -> AtomicFiles.withRetries(false, failing(left)))
+        assertThatThrownBy(() -> AtomicFiles.runWithRetries(false, failing(left)))
                 .isInstanceOf(AccessDeniedException.class);
         assertThat(left).hasValue(2);
     }

@@ -83,7 +83,7 @@ class JvmLockTest {
     void valueOfOwnerIsRemovedWithLock() {
         assertThat(lock.value()).isNegative();
         assertThat(lock.tryLock()).isTrue();
-        lock.value(7);
+        lock.setValue(7);
         assertThat(JvmLock.of(FILE).value()).isEqualTo(7);
         lock.unlock();
         assertThat(lock.value()).isNegative();

@@ -21,7 +21,7 @@ class ClockRateTest {
             sent += 100 * MS * (1 - (corrected ? slowerPpm / 1e6 : 0));
             now += 100 * MS;
             long delay = random.nextLong(delayMillis * MS + 1) + (beat >= 300 ? growsMillis * MS : 0);
-            long found = rate.slowerPpm((long) sent, now + delay);
+            long found = rate.recordAndMeasureDriftPpm((long) sent, now + delay);
             if (found != 0) {
                 return found;
             }

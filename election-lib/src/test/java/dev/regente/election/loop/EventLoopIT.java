@@ -102,7 +102,7 @@ class EventLoopIT {
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
-                loop.refresh();
+                loop.refreshTime();
                 dueNanos = beforeNanos + TIMEOUT_NANOS;
                 timeout.start(TIMEOUT_NANOS);
                 System.out.println("read");

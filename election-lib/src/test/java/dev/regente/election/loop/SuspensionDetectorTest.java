@@ -30,9 +30,10 @@ class SuspensionDetectorTest {
     })
     void gapIsComputedFromAllClocks(String what, long nanos, long wall, long uptime, long gap) {
         SuspensionDetector detector = new SuspensionDetector(20 * MS, false);
-        assertThat(detector.gapNanos(reading(1_000, 50_000, uptime < 0 ? -1 : 7_000)))
+        assertThat(detector.measureStoppedNanos(reading(1_000, 50_000, uptime < 0 ? -1 : 7_000)))
                 .isZero();
-        assertThat(detector.gapNanos(reading(1_000 + nanos, 50_000 + wall, uptime < 0 ? -1 : 7_000 + uptime)))
+        assertThat(detector.measureStoppedNanos(
+                        reading(1_000 + nanos, 50_000 + wall, uptime < 0 ? -1 : 7_000 + uptime)))
                 .as(what)
                 .isEqualTo(gap * MS);
     }
@@ -43,36 +44,38 @@ class SuspensionDetectorTest {
         SuspensionDetector detector = new SuspensionDetector(20 * MS, true);
         SuspensionDetector strict = new SuspensionDetector(20 * MS, false);
         for (long nanos = 0; nanos <= 60_000; nanos += 100) {
-            assertThat(detector.gapNanos(reading(nanos, nanos * 3 / 2, -1))).isZero();
-            assertThat(strict.gapNanos(reading(nanos, nanos * 3 / 2, -1))).isEqualTo(nanos == 0 ? 0 : 50 * MS);
+            assertThat(detector.measureStoppedNanos(reading(nanos, nanos * 3 / 2, -1)))
+                    .isZero();
+            assertThat(strict.measureStoppedNanos(reading(nanos, nanos * 3 / 2, -1)))
+                    .isEqualTo(nanos == 0 ? 0 : 50 * MS);
         }
-        assertThat(detector.gapNanos(reading(60_010, 90_115, -1))).isEqualTo(105 * MS);
+        assertThat(detector.measureStoppedNanos(reading(60_010, 90_115, -1))).isEqualTo(105 * MS);
     }
 
     @Test
     void suspensionIsReportedOnlyIfUptimeShowsIt() {
         SuspensionDetector detector = new SuspensionDetector(20 * MS, false);
-        detector.gapNanos(reading(0, 0, 0));
-        assertThat(detector.gapNanos(reading(1, 1_000, 1))).isEqualTo(999 * MS);
+        detector.measureStoppedNanos(reading(0, 0, 0));
+        assertThat(detector.measureStoppedNanos(reading(1, 1_000, 1))).isEqualTo(999 * MS);
         assertThat(detector.wasSuspended()).isFalse();
-        assertThat(detector.gapNanos(reading(2, 2_000, 1_002))).isEqualTo(1_000 * MS);
+        assertThat(detector.measureStoppedNanos(reading(2, 2_000, 1_002))).isEqualTo(1_000 * MS);
         assertThat(detector.wasSuspended()).isTrue();
     }
 
     @Test
     void gapIsReportedOnce() {
         SuspensionDetector detector = new SuspensionDetector(20 * MS, false);
-        detector.gapNanos(reading(0, 0, 0));
-        assertThat(detector.gapNanos(reading(1, 1_000, 1_000))).isEqualTo(999 * MS);
-        assertThat(detector.gapNanos(reading(2, 1_001, 1_001))).isZero();
+        detector.measureStoppedNanos(reading(0, 0, 0));
+        assertThat(detector.measureStoppedNanos(reading(1, 1_000, 1_000))).isEqualTo(999 * MS);
+        assertThat(detector.measureStoppedNanos(reading(2, 1_001, 1_001))).isZero();
     }
 
     @Test
     void delayBetweenClockReadsIsNoGap() {
         SuspensionDetector detector = new SuspensionDetector(20 * MS, false);
-        detector.gapNanos(reading(0, 0, 0));
+        detector.measureStoppedNanos(reading(0, 0, 0));
         // half a second passed after the monotonic clock was read and before the others were
-        assertThat(detector.gapNanos(new ClockReading(100 * MS, 600 * MS, 600 * MS, 600 * MS)))
+        assertThat(detector.measureStoppedNanos(new ClockReading(100 * MS, 600 * MS, 600 * MS, 600 * MS)))
                 .isZero();
     }
 

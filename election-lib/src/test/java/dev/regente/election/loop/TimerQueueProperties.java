@@ -35,7 +35,7 @@ class TimerQueueProperties {
                     armed.remove(timer);
                 }
                 case 1 -> {
-                    LoopTimer first = queue.first();
+                    LoopTimer first = queue.findFirstDue();
                     assertThat(first == null).isEqualTo(armed.isEmpty());
                     if (first != null) {
                         assertThat(first.dueNanos())
