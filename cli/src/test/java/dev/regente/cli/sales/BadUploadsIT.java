@@ -188,7 +188,8 @@ class BadUploadsIT {
                         .isEqualTo("5.00");
             }
             for (UUID id : sold.get()) {
-                assertThat(seller.sale(id.toString()).path("amount").asText()).isEqualTo("1.00");
+                assertThat(seller.fetchSale(id.toString()).path("amount").asText())
+                        .isEqualTo("1.00");
             }
         } finally {
             selling.set(false);

@@ -66,7 +66,7 @@ class PagesFailoverIT extends PagesFixture {
         cluster.processes().kill(2);
         browser.awaitText("#nodes [data-node='3']", "não conhece coordenador", "desconhecido");
         assertThat(cluster.client().status())
-                .filteredOn(view -> view.answered())
+                .filteredOn(view -> view.hasResponded())
                 .singleElement()
                 .matches(view -> view.cluster().path("term").asLong() > 0, "keeps the last term");
     }

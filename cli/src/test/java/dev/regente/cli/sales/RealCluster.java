@@ -108,7 +108,7 @@ public final class RealCluster implements AutoCloseable {
         });
         // a node that started late may not listen yet, and gets its vote only while both others run
         await("all nodes may vote", () -> client().status().stream()
-                .allMatch(view -> view.answered() && !view.cluster().hasNonNull("noVote")));
+                .allMatch(view -> view.hasResponded() && !view.cluster().hasNonNull("noVote")));
     }
 
     /** The date of the sample sale with this number, from 1 to 9. The last one is of the day of the first start. */
@@ -150,7 +150,7 @@ public final class RealCluster implements AutoCloseable {
     /** The node that reports that it serves. */
     public Optional<Integer> serving() throws Exception {
         for (NodeStatus view : client().status()) {
-            if (view.answered() && view.cluster().path("serving").asBoolean()) {
+            if (view.hasResponded() && view.cluster().path("serving").asBoolean()) {
                 return Optional.of(view.cluster().path("self").asInt());
             }
         }
@@ -168,7 +168,7 @@ public final class RealCluster implements AutoCloseable {
             Optional<Integer> leader = serving();
             return leader.isPresent()
                     && client().status().stream()
-                            .allMatch(view -> view.answered()
+                            .allMatch(view -> view.hasResponded()
                                     && view.cluster().path("leader").asInt() == leader.get());
         });
     }

@@ -51,7 +51,7 @@ public final class SalesCommand extends SalesAction {
     @Mixin(name = OPTIONS)
     private final SalesOptions options;
 
-    /** Creates the command for the terminal of this program. */
+    /** Creates the command for the system terminal. */
     public SalesCommand() {
         this(null);
     }
@@ -59,7 +59,7 @@ public final class SalesCommand extends SalesAction {
     /**
      * Creates the command for the given terminal.
      *
-     * @param terminal for the menu and the password prompt; null for the terminal of this program
+     * @param terminal the terminal for the menu and the password prompt, or null to use the system terminal
      */
     public SalesCommand(Terminal terminal) {
         options = new SalesOptions(terminal);

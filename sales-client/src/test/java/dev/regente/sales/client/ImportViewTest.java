@@ -54,7 +54,7 @@ class ImportViewTest {
 
         assertThatThrownBy(() -> SalesFile.open(file, ImportOptions.NONE, KNOWN)
                         .<SaleVisitor<RuntimeException>>check(() -> row -> {}))
-                .isInstanceOfSatisfying(
-                        UnusableFile.class, e -> assertThat(view.unusable(e)).contains(message));
+                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(view.formatUnusableFile(e))
+                        .contains(message));
     }
 }

@@ -69,7 +69,7 @@ class ModelTest {
 
         nodes.addMembers(List.of(NodeAddress.parse("http://b.example"), NodeAddress.parse("https://c.example")));
 
-        assertThat(nodes.inOrder()).hasToString("[https://a.example:443, https://c.example:443]");
+        assertThat(nodes.inPreferredOrder()).hasToString("[https://a.example:443, https://c.example:443]");
     }
 
     @Test
@@ -81,7 +81,7 @@ class ModelTest {
         nodes.setCoordinator(two);
         nodes.setCoordinator(NodeAddress.parse("http://foreign:1"));
 
-        assertThat(nodes.inOrder()).containsExactly(two, one);
+        assertThat(nodes.inPreferredOrder()).containsExactly(two, one);
         assertThat(nodes.nextAfter(two)).isEqualTo(one);
     }
 

@@ -291,7 +291,7 @@ class SalesClientIT {
 
         List<NodeStatus> views = client(alive.address()).status();
 
-        assertThat(views).extracting(NodeStatus::answered).containsExactly(true, false);
+        assertThat(views).extracting(NodeStatus::hasResponded).containsExactly(true, false);
         assertThat(views.get(0).cluster().path("term").asInt()).isEqualTo(7);
     }
 }

@@ -95,16 +95,17 @@ class TextsTest {
 
     @Test
     void amountFormatDependsOnLanguage() {
-        assertThat(PORTUGUESE.money("1670.00")).isEqualTo("R$ 1.670,00");
-        assertThat(ENGLISH.money("1670.00")).isEqualTo("R$ 1,670.00");
-        assertThat(ENGLISH.money("abc")).isEqualTo("abc");
+        assertThat(PORTUGUESE.formatMoney("1670.00")).isEqualTo("R$ 1.670,00");
+        assertThat(ENGLISH.formatMoney("1670.00")).isEqualTo("R$ 1,670.00");
+        assertThat(ENGLISH.formatMoney("abc")).isEqualTo("abc");
     }
 
     @Test
     void dateFormatDependsOnLanguage() {
-        assertThat(PORTUGUESE.day("2026-12-21")).isEqualTo("21/12/2026");
-        assertThat(PORTUGUESE.month("2023-01")).isEqualTo("jan/2023");
-        assertThat(ENGLISH.day("2026-12-21") + ENGLISH.month("2023-01")).isEqualTo("2026-12-212023-01");
+        assertThat(PORTUGUESE.formatDate("2026-12-21")).isEqualTo("21/12/2026");
+        assertThat(PORTUGUESE.formatMonth("2023-01")).isEqualTo("jan/2023");
+        assertThat(ENGLISH.formatDate("2026-12-21") + ENGLISH.formatMonth("2023-01"))
+                .isEqualTo("2026-12-212023-01");
     }
 
     @Test

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Finds the sales of a file that the servers have already recorded. A sale is the <em>same</em> if its id matches. It
- * is <em>similar</em> if only its date, store, seller and amount match, as happens when a file is exported again in
- * another order or format.
+ * Finds the sales of a file that the servers have already recorded. The date, store, seller and amount of a sale are
+ * called its <em>content</em> here. A sale is the <em>same</em> if its id matches. It is <em>similar</em> if only its
+ * content matches, as happens when a file is exported again in another order or format.
  */
 public final class DuplicateFinder {
     /** How a line of the file relates to the recorded sales. */
@@ -39,7 +39,10 @@ public final class DuplicateFinder {
     private final BitSet recorded = new BitSet();
     private final BitSet voided = new BitSet();
 
-    /** Sales recorded without payment and customer, because the first release did not import these fields. */
+    /**
+     * The sales that were recorded without payment method and customer, because the first release did not import these
+     * fields.
+     */
     private final BitSet withoutDetails = new BitSet();
 
     /**
@@ -49,8 +52,8 @@ public final class DuplicateFinder {
     private int[] similar;
 
     /**
-     * Whether the servers have any sale of these stores and days. Until then, the lists of hashes are neither complete
-     * nor sorted.
+     * Whether the servers have any sale for the stores and days of the file. The lists of hashes are only completed and
+     * sorted once this is true.
      */
     private boolean serverHasSales;
 
@@ -74,22 +77,23 @@ public final class DuplicateFinder {
 
     /** Adds a sale of the file and returns its date. */
     LocalDate add(SaleRow row) {
-        contents.add(content(row));
+        contents.add(contentKey(row));
         if (row.id() != null) {
             ids.add(row.id());
         }
         return row.date() == null ? today : days.apply(row.date());
     }
 
-    private String content(SaleRow row) {
+    private String contentKey(SaleRow row) {
         String day = row.date() == null ? today.toString() : row.date();
-        return content(day, row.store(), row.seller(), row.amount());
+        return contentKey(day, row.store(), row.seller(), row.amount());
     }
 
     /**
-     * Returns the text by which sales are compared. The seller is left out for sellers, who see only their own sales.
+     * Returns the key by which sales are compared. Unless the user is a manager, the key omits the seller, because
+     * sellers see only their own sales.
      */
-    private String content(String day, String store, String seller, String amount) {
+    private String contentKey(String day, String store, String seller, String amount) {
         return day + '\n' + store + '\n' + (manager ? Objects.requireNonNullElse(seller, "") : "") + '\n' + amount;
     }
 
@@ -97,8 +101,9 @@ public final class DuplicateFinder {
      * Compares the file with the recorded sales of the same stores and days.
      *
      * @param name the file name to show to users
-     * @param idsAreGlobal whether an id in the file always means the same sale, even if that came from another file
-     * @throws UnusableFile if {@code idsAreGlobal} is false and the ids belong to sales from elsewhere
+     * @param idsAreGlobal whether an id in the file always means the same sale, even if that sale was imported from
+     *     another file
+     * @throws UnusableFile if {@code idsAreGlobal} is false and the ids already belong to sales from another source
      */
     public <E extends Exception> void compare(
             RecordedSales<E> recordedSales,
@@ -120,7 +125,7 @@ public final class DuplicateFinder {
                     ids.sort();
                     contents.sort();
                 }
-                count(sale, sameCounts, voidedCounts);
+                countMatch(sale, sameCounts, voidedCounts);
             });
         }
         if (!wasImported && !idsAreGlobal) {
@@ -139,9 +144,9 @@ public final class DuplicateFinder {
         }
     }
 
-    private void count(RecordedSales.Recorded sale, int[] sameCounts, int[] voidedCounts) {
+    private void countMatch(RecordedSales.Recorded sale, int[] sameCounts, int[] voidedCounts) {
         int id = ids.indexOf(sale.id());
-        int content = contents.indexOf(content(sale.date(), sale.store(), sale.seller(), sale.amount()));
+        int content = contents.indexOf(contentKey(sale.date(), sale.store(), sale.seller(), sale.amount()));
         if (sale.voided()) {
             if (id >= 0 && content >= 0) {
                 voided.set(id);
@@ -167,25 +172,26 @@ public final class DuplicateFinder {
     }
 
     /**
-     * Returns the id of the import: a new one if sales were voided, because those that are recorded again belong to a
-     * new import.
+     * Returns the id of the import. This is normally the id of the file. If sales of the file were voided, it is a new
+     * random id, because recording those sales again is a new import.
      */
     public UUID importId(SalesFile file) {
         return voidedCount > 0 ? UUID.randomUUID() : file.id();
     }
 
     /**
-     * Returns the sale to record for a line, or nothing if it is there already. Each recorded sale matches only one
-     * line, so call this once for each line, in order.
+     * Returns the sale to record for a line, or empty if the sale is already recorded. Call this method exactly once
+     * for each line, in order: a recorded sale can match only one line, so each match is consumed.
      *
-     * @param includeSimilar whether to record sales that look like others
+     * @param includeSimilar whether to record a sale even if it is similar to a recorded one
      */
     public Optional<SaleRow> toRecord(SaleRow row, boolean includeSimilar) {
         if (!serverHasSales) {
             return Optional.of(row);
         }
         Match match = classify(row);
-        // a generated id depends on the content; for an id from another file, the server compares the content
+        // A generated id is derived from the content, so an equal id means an equal sale. A sale whose id came from
+        // another file is sent anyway, so that the server can compare the content.
         boolean recordedBefore = match == Match.SAME && (wasImported || SaleIdGenerator.isGenerated(row.id()));
         if (recordedBefore || (match == Match.SIMILAR && !includeSimilar)) {
             return Optional.empty();
@@ -202,12 +208,13 @@ public final class DuplicateFinder {
         return id >= 0 && recorded.get(id);
     }
 
+    /** Classifies a line. If it matches a similar recorded sale, that sale is consumed and cannot match again. */
     private Match classify(SaleRow row) {
         if (isRecorded(row)) {
             return Match.SAME;
         }
         int id = ids.indexOf(row.id());
-        int content = contents.indexOf(content(row));
+        int content = contents.indexOf(contentKey(row));
         if (content >= 0 && similar[content] > 0) {
             similar[content]--;
             return Match.SIMILAR;

@@ -43,7 +43,7 @@ public final class ExportedSales implements Closeable {
             this.line = line;
         }
 
-        /** Returns the number of the line, from one. */
+        /** Returns the line number, starting at 1. */
         public int line() {
             return line;
         }
@@ -58,18 +58,18 @@ public final class ExportedSales implements Closeable {
         in = Files.newBufferedReader(file);
     }
 
-    /** Returns the next sale; empty at the end of the file. */
+    /** Reads and returns the next sale, or empty at the end of the file. */
     public Optional<Entry> next() throws IOException {
         if (line == 0) {
-            columns = split(nextLine().orElse("").replace("\uFEFF", ""));
+            columns = split(readNonEmptyLine().orElse("").replace("\uFEFF", ""));
             require(columns.containsAll(REQUIRED));
         }
-        Optional<String> text = nextLine();
+        Optional<String> text = readNonEmptyLine();
         return text.isEmpty() ? Optional.empty() : Optional.of(parse(text.get()));
     }
 
     /** Returns the next line that is not empty. */
-    private Optional<String> nextLine() throws IOException {
+    private Optional<String> readNonEmptyLine() throws IOException {
         StringBuilder text = new StringBuilder();
         line++;
         try {
@@ -137,8 +137,8 @@ public final class ExportedSales implements Closeable {
         }
     }
 
-    private void require(boolean holds) throws NotAnExport {
-        if (!holds) {
+    private void require(boolean condition) throws NotAnExport {
+        if (!condition) {
             throw new NotAnExport(line);
         }
     }

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * Reads a file once, from its first line to its last: passes the sales to a visitor, and detects the formats of dates
  * and amounts.
  *
- * @param <E> thrown by the visitor to stop reading
+ * @param <E> the exception that the visitor may throw to stop reading
  */
 final class FileScanner<E extends Exception> {
     /** Matches a text that might be a date, because it has at least two numbers with a separator. */
@@ -55,7 +55,7 @@ final class FileScanner<E extends Exception> {
     private final TableFile file;
     private final FileFormat format;
     private final Supplier<String> ids;
-    /** One generator for each interpretation of the headings; see {@link TableFile#columnsForIds}. */
+    /** One generator for each interpretation of the headings; see {@link TableFile#buildColumnsForIds}. */
     private final List<SaleIdGenerator> idGenerators;
 
     private final SuppliedIds suppliedIds = new SuppliedIds();
@@ -73,7 +73,7 @@ final class FileScanner<E extends Exception> {
     private final TotalLineDetector totals;
     private final RepeatedTableDetector tables = new RepeatedTableDetector();
 
-    /** The date given above the current sales; null if there is none. */
+    /** The most recent date in the file, which applies to following lines without a date; null if there is none. */
     private LocalDate dateAbove;
 
     private boolean inOtherTable;
@@ -87,10 +87,13 @@ final class FileScanner<E extends Exception> {
     private int splitAmounts;
 
     /**
+     * Creates a scanner for one pass over the file.
+     *
      * @param format the format in which to read the file
-     * @param idColumns the interpretations of the headings for which to compute digests; if empty, ambiguities are not
-     *     detected either
-     * @param ids gives the id of each line that is not blank; null while the file is being checked
+     * @param idColumns the interpretations of the headings for which to compute the digests behind generated ids. If
+     *     the list is empty, the scanner also skips the detection of ambiguities.
+     * @param ids supplies the id of each line that is not blank, or null during the first pass, when the ids are not
+     *     known yet
      */
     FileScanner(
             TableFile file,
@@ -111,7 +114,7 @@ final class FileScanner<E extends Exception> {
         parser = new SaleParser(file, catalog, options);
         ambiguityDetector = idColumns.isEmpty()
                 ? null
-                : new AmbiguityDetector(columns, options, parser.meanings(), format.decimals());
+                : new AmbiguityDetector(columns, options, parser.valueAnswers(), format.decimals());
         orders = new OrderLineMerger(columns, options.answers(), format, parser);
         totals = new TotalLineDetector(columns, catalog);
         encodingReported = file.guessedEncoding().isEmpty();
@@ -127,13 +130,13 @@ final class FileScanner<E extends Exception> {
         return suppliedIds;
     }
 
-    /** Returns the ambiguity detector; null unless the file is being checked. */
+    /** Returns the ambiguity detector, or null if this pass does not look for ambiguities. */
     AmbiguityDetector ambiguityDetector() {
         return ambiguityDetector;
     }
 
     /** Reads the file up to line {@code lastLine}, and returns the format detected from those lines. */
-    FileFormat run(int lastLine) throws IOException, E {
+    FileFormat scan(int lastLine) throws IOException, E {
         try (Table table = file.open()) {
             for (Table.Line line = table.next(); line != null && line.number() <= lastLine; line = table.next()) {
                 if (line.number() > file.headerLine()) {
@@ -154,12 +157,12 @@ final class FileScanner<E extends Exception> {
                 throw columns.unknownDateError(column.getKey());
             }
         }
-        return detector.format(
+        return detector.buildFormat(
                 options.order() != null
                         ? options.order()
                         : options.answers().order().orElse(null),
-                tables.repeatedSections(),
-                orders.remaining());
+                tables.finish(),
+                orders.computeRemaining());
     }
 
     private void readTitle(String text) {
@@ -185,9 +188,9 @@ final class FileScanner<E extends Exception> {
             tables.endSection("");
         } else if (columns.isOtherHeader(line.cells())) {
             inOtherTable = true;
-            visitor.bad(new InvalidLine(
+            visitor.onInvalidLine(new InvalidLine(
                             "other-table", "another table begins here: delete it, or import it as a file of its own")
-                    .at(line));
+                    .toBadLine(line));
         } else if (!inOtherTable) {
             switch (totals.classify(line, format, visitor)) {
                 case TOTAL -> {
@@ -214,10 +217,10 @@ final class FileScanner<E extends Exception> {
         int firstLine = tables.registerLine(line.number());
         boolean repeated = format.repeatedTables().contains(firstLine);
         if (repeated && line.number() == firstLine) {
-            visitor.bad(new InvalidLine(
+            visitor.onInvalidLine(new InvalidLine(
                             "repeated-table",
                             "the section that starts here repeats or summarizes other sales, or has no sales: delete it")
-                    .at(line));
+                    .toBadLine(line));
         }
         try {
             SaleRow row = parser.parse(format, dateAbove, id);
@@ -230,12 +233,12 @@ final class FileScanner<E extends Exception> {
         } catch (InvalidLine e) {
             if (!repeated) {
                 if (ambiguityDetector != null && line.fault() == null) {
-                    ambiguityDetector.addExcluded(line, parser.groupKey(format, dateAbove), item != null, e);
+                    ambiguityDetector.addExcluded(line, parser.buildGroupKey(format, dateAbove), item != null, e);
                 }
                 if (e.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
-                    noteOnce("free", line);
+                    reportNoteOnce("free", line);
                 }
-                visitor.bad(e.at(line));
+                visitor.onInvalidLine(e.toBadLine(line));
             }
         }
     }
@@ -244,7 +247,7 @@ final class FileScanner<E extends Exception> {
         BigDecimal amount = new BigDecimal(row.amount());
         totals.add(amount, line);
         if (ambiguityDetector != null) {
-            ambiguityDetector.addSale(line, parser.groupKey(format, dateAbove), beginsOrder, row);
+            ambiguityDetector.addSale(line, parser.buildGroupKey(format, dateAbove), beginsOrder, row);
             String ownId = parser.text(Field.ID);
             if (ownId.isEmpty()) {
                 idGenerators.forEach(SaleIdGenerator::markLastLineWithoutId);
@@ -252,7 +255,7 @@ final class FileScanner<E extends Exception> {
                 suppliedIds.add(ownId, line.text());
             }
         }
-        visitor.sale(row);
+        visitor.onSale(row);
     }
 
     /** Reads a line that belongs, or may belong, to an order whose total was counted at an earlier line. */
@@ -263,14 +266,14 @@ final class FileScanner<E extends Exception> {
             rejectRepeatedTotal(line, item.fault());
             return;
         }
-        noteOnce("order", line);
+        reportNoteOnce("order", line);
         Long left = format.orders().get(item.first());
         boolean isCause = left != null && left == OrderLineMerger.UNCLEAR && item.fault() != null;
         if (ambiguityDetector != null) {
             ambiguityDetector.addAdditionalItem(line, item.first(), left, isCause ? item.fault() : null);
         }
         if (isCause && !item.fault().reason().equals(EntryClassifier.VOIDED)) {
-            visitor.bad(item.fault().at(line));
+            visitor.onInvalidLine(item.fault().toBadLine(line));
         }
     }
 
@@ -280,18 +283,19 @@ final class FileScanner<E extends Exception> {
      */
     private void rejectRepeatedTotal(Table.Line line, InvalidLine fault) throws E {
         if (ambiguityDetector != null && fault == null) {
-            ambiguityDetector.addRepeatedOrder(line, parser.groupKey(format, dateAbove));
+            ambiguityDetector.addRepeatedOrder(line, parser.buildGroupKey(format, dateAbove));
         } else if (ambiguityDetector != null) {
-            ambiguityDetector.addExcluded(line, parser.groupKey(format, dateAbove), false, fault);
+            ambiguityDetector.addExcluded(line, parser.buildGroupKey(format, dateAbove), false, fault);
         }
         String question = "{} could be the order total repeated, or another item: use --once-per or --each-line";
-        visitor.bad(
-                (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT))).at(line));
+        visitor.onInvalidLine(
+                (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT)))
+                        .toBadLine(line));
     }
 
-    private void noteOnce(String word, Table.Line line) {
-        if (reportedNotes.add(word)) {
-            visitor.note(word, line.number());
+    private void reportNoteOnce(String messageKey, Table.Line line) {
+        if (reportedNotes.add(messageKey)) {
+            visitor.onNote(messageKey, line.number());
         }
     }
 
@@ -303,7 +307,7 @@ final class FileScanner<E extends Exception> {
         if (columns.hasTwoAmounts(line.cells())) {
             throw columns.debitCreditError();
         }
-        for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknown()) {
+        for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknownColumns()) {
             String text = Columns.cell(line.cells(), index);
             if (text.length() > ParsedDate.MAX_LENGTH || !DATE.matcher(text).matches()) {
                 continue;
@@ -317,15 +321,15 @@ final class FileScanner<E extends Exception> {
         }
     }
 
-    /** Notes once that the encoding is a guess, with the first word that is not ASCII as an example. */
+    /** Tells the visitor once that the encoding was guessed, with the first word that is not ASCII as an example. */
     private void reportEncoding(String text) {
         if (!encodingReported && !TextNormalizer.isAscii(text)) {
             encodingReported = true;
             String example = Stream.of(text.split("[;,\\t|\"]"))
-                    .filter(word -> !TextNormalizer.isAscii(word))
+                    .filter(messageKey -> !TextNormalizer.isAscii(messageKey))
                     .findFirst()
                     .orElse("");
-            visitor.note("encoding", file.guessedEncoding().get(), SafeText.of(example));
+            visitor.onNote("encoding", file.guessedEncoding().get(), SafeText.of(example));
         }
     }
 
@@ -334,7 +338,8 @@ final class FileScanner<E extends Exception> {
         Optional<ParsedDate> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
         if (ids == null && line.fault() == null) {
             String amount = parser.text(Field.AMOUNT);
-            detector.add(day, read, amount, line.cells(), parser.kinds().isPayment(line.cells()));
+            detector.add(
+                    day, read, amount, line.cells(), parser.entryClassifier().isPayment(line.cells()));
             saleLines++;
             boolean isSplit = file.hasCommas()
                     && splitAmounts == saleLines - 1
@@ -343,7 +348,7 @@ final class FileScanner<E extends Exception> {
             splitAmounts += isSplit ? 1 : 0;
         }
         if (format.carriesDatesDown() && !day.isEmpty()) {
-            dateAbove = read.flatMap(days -> days.in(format.order())).orElse(null);
+            dateAbove = read.flatMap(days -> days.resolve(format.order())).orElse(null);
         }
     }
 }

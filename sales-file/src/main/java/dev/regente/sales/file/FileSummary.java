@@ -18,7 +18,7 @@ import java.util.function.IntConsumer;
  * {@link DuplicateFinder} needs.
  */
 public final class FileSummary implements SaleVisitor<RuntimeException> {
-    /** The maximum number of bad lines to keep; the others are only counted. */
+    /** The maximum number of invalid lines to keep; the others are only counted. */
     private static final int MAX_BAD_LINES = 10_000;
 
     private static final int MAX_NOTES = 20;
@@ -48,9 +48,11 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
     private boolean damaged;
 
     /**
-     * @param today the date of sales without one
-     * @param manager whether the sales may have several sellers
-     * @param progress receives the number of further lines read
+     * Creates an empty summary.
+     *
+     * @param today the date to assume for sales that have no date
+     * @param manager whether the user is a manager, who may import the sales of several sellers
+     * @param progress is called with the number of lines read since its previous call
      */
     public FileSummary(LocalDate today, boolean manager, IntConsumer progress) {
         duplicates = new DuplicateFinder(today, manager);
@@ -58,7 +60,7 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
     }
 
     @Override
-    public void sale(SaleRow row) {
+    public void onSale(SaleRow row) {
         progress.accept(1);
         LocalDate day = duplicates.add(row);
         BigDecimal amount = new BigDecimal(row.amount());
@@ -67,12 +69,12 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         stores.put(row.store(), stores.getOrDefault(row.store(), Sum.NONE).plus(amount, day));
         if (!damaged && SaleParser.isDamaged(row)) {
             damaged = true;
-            note("damaged", row.line());
+            onNote("damaged", row.line());
         }
     }
 
     @Override
-    public void bad(BadLine line) {
+    public void onInvalidLine(BadLine line) {
         progress.accept(1);
         if (line.reason().equals(EntryClassifier.ZERO_AMOUNT)) {
             return; // reported as a note instead
@@ -92,12 +94,13 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
     }
 
     @Override
-    public void note(String word, Object... arguments) {
+    public void onNote(String word, Object... arguments) {
         if (notes.size() < MAX_NOTES) {
             notes.add(new Note(word, List.of(arguments)));
         }
     }
 
+    /** Returns the totals of all stores together. */
     public Sum all() {
         return all;
     }
@@ -107,12 +110,12 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         return returns;
     }
 
-    /** Returns the sales by the store's id. */
+    /** Returns the totals of each store, by store id. */
     public Map<String, Sum> stores() {
         return stores;
     }
 
-    /** Returns the first bad lines, without their texts. */
+    /** Returns the invalid lines, up to a limit. Their original text is omitted to save memory. */
     public List<BadLine> bad() {
         return bad;
     }

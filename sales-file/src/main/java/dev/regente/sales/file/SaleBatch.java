@@ -12,7 +12,10 @@ import java.util.UUID;
 
 /** Sales of a file that are sent together: the servers record all of them or none. */
 public record SaleBatch(List<SaleRow> rows) {
-    /** The sales in a full batch: below the server's limit, and few enough to keep a progress bar moving. */
+    /**
+     * The number of sales in a full batch. It is below the server's limit, and small enough to keep a progress bar
+     * moving.
+     */
     public static final int SIZE = 500;
 
     /**
@@ -28,7 +31,7 @@ public record SaleBatch(List<SaleRow> rows) {
             }
             if (row.hasDetails() || row.details().original() != null) {
                 SaleDetails details = row.details();
-                // servers keep the ids of batches, so this text never changes
+                // The servers store batch ids, so the format of this text must never change.
                 content.append("SaleDetails[returned=")
                         .append(details.returned())
                         .append(", original=")
@@ -43,7 +46,7 @@ public record SaleBatch(List<SaleRow> rows) {
         return UUID.nameUUIDFromBytes(content.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the sales with the fields that {@code POST /api/batches} accepts. */
+    /** Converts each sale to a map with the fields that {@code POST /api/batches} accepts. */
     public List<Map<String, Object>> fields() {
         return rows.stream().map(SaleBatch::fields).toList();
     }

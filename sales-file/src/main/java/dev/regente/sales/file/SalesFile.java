@@ -42,25 +42,28 @@ import java.util.function.Supplier;
  * amount) do not change the ids.
  */
 public final class SalesFile {
-    /** The reason of an {@link UnusableFile} that the user can resolve with {@link ImportOptions#order}. */
+    /**
+     * The error code for a file whose dates could be day-first or month-first. The user can resolve it with
+     * {@link ImportOptions#order}.
+     */
     public static final String DAYS_UNCLEAR = FormatDetector.DAYS_UNCLEAR;
 
     /**
-     * The reason of an {@link UnusableFile} in which several lines have the same id. {@link ImportOptions#ignoring} the
-     * id column resolves it.
+     * The error code for a file in which several lines have the same id. The user can resolve it by ignoring the id
+     * column; see {@link ImportOptions#ignoring}.
      */
     public static final String IDS_REPEATED = "file-ids-repeated";
 
-    /** The reason of an {@link UnusableFile} whose ids are already used by recorded sales from another source. */
+    /** The error code for a file whose ids are already used by recorded sales from another source. */
     public static final String IDS_USED = "file-ids-used";
 
     /**
-     * The reason of an {@link UnusableFile} with open {@link ImportQuestion}s. {@link ImportOptions#answers} resolves
-     * it.
+     * The error code for a file with unanswered {@link ImportQuestion}s. The user can resolve it with
+     * {@link ImportOptions#answers}.
      */
     public static final String NEEDS_ANSWERS = "file-doubt";
 
-    /** The reason of an {@link UnusableFile} whose sum is not the one that the user expects. */
+    /** The error code for a file whose total differs from the total that the user expects. */
     public static final String TOTAL_MISMATCH = "file-total";
 
     /**
@@ -99,7 +102,7 @@ public final class SalesFile {
     }
 
     /**
-     * Opens a file and detects its headings. A shop with one store needs no column for it.
+     * Opens a file and detects its headings. If the catalog has only one store, the file does not need a store column.
      *
      * @throws UnusableFile if the file has no sales
      */
@@ -119,7 +122,7 @@ public final class SalesFile {
             }
             throw e.isMissingColumn()
                     ? e.withQuestions(new OptionPreview(content, options, catalog, SalesFile::preview)
-                            .askForAmountColumn(e.headings()))
+                            .buildAmountColumnQuestion(e.headings()))
                     : e;
         }
     }
@@ -139,12 +142,12 @@ public final class SalesFile {
      * Reads the file to detect its format and find its {@link #questions}. The visitor receives null for generated ids,
      * which are not known yet.
      *
-     * @param visitors creates a visitor for each attempt: the file is read again if its end shows that another format
-     *     is right
+     * @param visitors creates a visitor for each attempt: the file is read again if later lines show that the guessed
+     *     format was wrong
      * @return the visitor of the last attempt
      */
     public <V extends SaleVisitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
-        ScanResult<V> last = detectFormat(file.columnsForIds(), visitors);
+        ScanResult<V> last = detectFormat(file.buildColumnsForIds(), visitors);
         finishCheck(last.pass());
         addNotes(last.visitor());
         return last.visitor();
@@ -168,10 +171,10 @@ public final class SalesFile {
             V visitor = visitors.get();
             FileScanner<RuntimeException> pass =
                     new FileScanner<>(file, options, catalog, format, idColumns, null, visitor);
-            FileFormat better = pass.run(Integer.MAX_VALUE);
+            FileFormat better = pass.scan(Integer.MAX_VALUE);
             if (better.decimals() == Money.Decimals.UNKNOWN) {
                 // The decimal separator may have been visible only in a total line, which later passes leave out.
-                better = better.with(detected);
+                better = better.withDecimals(detected);
             }
             detected = better.decimals();
             if (better.equals(format) || attempt == MAX_ATTEMPTS) {
@@ -185,7 +188,7 @@ public final class SalesFile {
         try {
             FileFormat sample = new FileScanner<RuntimeException>(
                             file, options, catalog, format, List.of(), null, row -> {})
-                    .run(file.headerLine() + SAMPLE_LINES);
+                    .scan(file.headerLine() + SAMPLE_LINES);
             return new FileFormat(
                     sample.order(),
                     sample.hasDates(),
@@ -203,25 +206,26 @@ public final class SalesFile {
 
     private void finishCheck(FileScanner<?> pass) throws IOException {
         ambiguityDetector = pass.ambiguityDetector();
-        if (file.columns().isAmountUnclear() && !ambiguityDetector.amounts().isChoiceIrrelevant(preview)) {
+        if (file.columns().isAmountUnclear()
+                && !ambiguityDetector.amountDetector().isChoiceIrrelevant(preview)) {
             throw file.columns()
                     .refusal()
                     .orElseThrow()
-                    .withQuestions(List.of(ambiguityDetector.amounts().buildQuestion(preview)));
+                    .withQuestions(List.of(ambiguityDetector.amountDetector().buildQuestion(preview)));
         }
         suppliedIds = pass.suppliedIds();
-        if (suppliedIds.repeated() != null) {
-            throw ambiguousIds(IDS_REPEATED, suppliedIds.repeated());
+        if (suppliedIds.repeatedId() != null) {
+            throw createIdConflictError(IDS_REPEATED, suppliedIds.repeatedId());
         }
         questions = options.answers().isGuessing() ? List.of() : ambiguityDetector.findQuestions(preview);
-        breakdowns = ambiguityDetector.breakdowns();
+        breakdowns = ambiguityDetector.buildBreakdowns();
         idGenerators = pass.idGenerators();
         useIdGenerator(idGenerators.get(0));
     }
 
     private void useIdGenerator(SaleIdGenerator chosen) {
         idGenerator = chosen;
-        digest = chosen.digests().sales();
+        digest = chosen.finishDigests().sales();
     }
 
     /** Returns the questions about the file that {@link #check} found. */
@@ -237,8 +241,8 @@ public final class SalesFile {
     /**
      * Returns the answers that make no difference to the sales of this file. Reads the file once more for each answer.
      */
-    public List<String> answersWithoutEffect(Answers given) throws IOException {
-        return preview.findWithoutEffect(given.texts());
+    public List<String> findAnswersWithoutEffect(Answers given) throws IOException {
+        return preview.findAnswersWithoutEffect(given.texts());
     }
 
     /** Throws if a question must be answered before the file can be imported. */
@@ -254,7 +258,7 @@ public final class SalesFile {
      * Throws unless the total that {@link #check} found equals the expected one. The exception lists the options and
      * columns that would explain the difference.
      *
-     * @param expected null to accept any sum
+     * @param expected the expected total, or null to accept any total
      */
     public void requireTotal(BigDecimal expected) throws IOException {
         if (expected != null && expected.compareTo(ambiguityDetector.total()) != 0) {
@@ -274,49 +278,49 @@ public final class SalesFile {
         }
     }
 
-    private UnusableFile ambiguousIds(String reason, String id) {
+    private UnusableFile createIdConflictError(String reason, String id) {
         Columns columns = file.columns();
         return new UnusableFile(reason, columns.heading(Field.ID), id).withHeadings(columns.header());
     }
 
     private void addNotes(SaleVisitor<?> visitor) {
-        file.chosenSheet().ifPresent(sheet -> visitor.note("sheet", sheet));
+        file.chosenSheet().ifPresent(sheet -> visitor.onNote("sheet", sheet));
         if (file.summaryLine() > 0) {
-            visitor.note("summary", file.summaryLine(), file.headerLine());
+            visitor.onNote("summary", file.summaryLine(), file.headerLine());
         }
         if (format.carriesDatesDown()) {
-            visitor.note("carried");
+            visitor.onNote("carried");
         }
         if (!format.hasDates()) {
-            visitor.note("today");
+            visitor.onNote("today");
         }
         if (format.order() == ParsedDate.Order.MONTH_FIRST) {
-            visitor.note("month-first");
+            visitor.onNote("month-first");
         }
-        ambiguityDetector.amounts().unusedColumns().stream()
+        ambiguityDetector.amountDetector().findUnusedColumns().stream()
                 .limit(MAX_UNUSED)
-                .forEach(column -> visitor.note("not-counted", column.text(), column.sum()));
+                .forEach(column -> visitor.onNote("not-counted", column.text(), column.sum()));
     }
 
     /**
      * Reads the file in the formats that {@link #check} detected.
      *
-     * @throws UnusableFile if a question must be answered first; no line has been read then
+     * @throws UnusableFile if a question must be answered first; this is thrown before the visitor receives any line
      */
     public <E extends Exception> void read(SaleVisitor<E> visitor) throws IOException, E {
         requireAnswers();
-        new FileScanner<>(file, options, catalog, format, List.of(), idGenerator.ids(digest), visitor)
-                .run(Integer.MAX_VALUE);
+        new FileScanner<>(file, options, catalog, format, List.of(), idGenerator.createIdSupplier(digest), visitor)
+                .scan(Integer.MAX_VALUE);
     }
 
-    /** Returns whether an id was generated here and not read from a file. */
+    /** Returns whether an id was generated by the importer rather than read from a file. */
     public static boolean isGenerated(String id) {
         return SaleIdGenerator.isGenerated(id);
     }
 
-    /** Returns the id of the import of this file: the same for the same content. */
+    /** Returns the id of the import of this file. Files with the same content get the same id. */
     public UUID id() {
-        SaleIdGenerator.Digests digests = idGenerator.digests();
+        SaleIdGenerator.Digests digests = idGenerator.finishDigests();
         return UUID.nameUUIDFromBytes(
                 (digest.equals(digests.sales()) ? digests.all() : digest + ":own").getBytes(StandardCharsets.UTF_8));
     }
@@ -344,14 +348,14 @@ public final class SalesFile {
     }
 
     private <E extends Exception> boolean chooseDigest(RecordedSales<E> recorded, String name) throws E {
-        SaleIdGenerator.Digests digests = idGenerator.digests();
+        SaleIdGenerator.Digests digests = idGenerator.finishDigests();
         String firstPosition = idGenerator.firstPosition();
         if (isImported(recorded, name)) {
             return true;
         }
         if (firstPosition != null
                 && !digests.all().equals(digests.sales())
-                && recorded.hasSale(SaleIdGenerator.id(digests.sales(), firstPosition))) {
+                && recorded.hasSale(SaleIdGenerator.generateId(digests.sales(), firstPosition))) {
             digest = digests.all();
             return recorded.importedFile(id()).isPresent();
         }
@@ -362,8 +366,9 @@ public final class SalesFile {
         if (recorded.importedFile(id()).isPresent()) {
             return true;
         }
-        SaleIdGenerator.Digests digests = idGenerator.digests();
-        // release 0.2 gave the same id to the imports of two tills with the same sales; only the name tells them apart
+        SaleIdGenerator.Digests digests = idGenerator.finishDigests();
+        // Release 0.2 gave the same import id to the files of two tills with equal sales, so only the file name tells
+        // them apart.
         UUID older = UUID.nameUUIDFromBytes(digests.sales().getBytes(StandardCharsets.UTF_8));
         return !digests.all().equals(digests.sales())
                 && recorded.importedFile(older)
@@ -383,7 +388,7 @@ public final class SalesFile {
             used = used == null && recorded.hasSale(id) ? id : used;
         }
         if (used != null) {
-            throw ambiguousIds(IDS_USED, used);
+            throw createIdConflictError(IDS_USED, used);
         }
     }
 
@@ -397,8 +402,11 @@ public final class SalesFile {
         return file;
     }
 
-    /** Passes the generated id of each line to {@code ids}; lines with an id of their own do not use it. */
+    /**
+     * Passes the generated id of each line to {@code ids}; this includes lines that have their own id and do not use
+     * the generated one.
+     */
     void forEachId(Consumer<String> ids) {
-        idGenerator.positions().forEach(place -> ids.accept(SaleIdGenerator.id(digest, place)));
+        idGenerator.positions().forEach(place -> ids.accept(SaleIdGenerator.generateId(digest, place)));
     }
 }

@@ -22,7 +22,7 @@ public final class Answers {
     /** Stands for all values of a column that are neither known nor answered. */
     public static final String OTHER_VALUES = "*";
 
-    /** The answer that an amount counts on every line, also where it repeats under one order number. */
+    /** The answer that an amount counts on every line, even if it repeats under one order number. */
     public static final String EACH_LINE = "each-line";
 
     /**
@@ -36,7 +36,7 @@ public final class Answers {
     private static final String IGNORE = "ignore";
     private static final String UNIT_PRICE = "unit-price";
     private static final String ORDERS = "orders";
-    private static final Pattern GAPS = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
+    private static final Pattern WHITESPACE = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
 
     /**
      * How to treat the lines that have a certain value. If several answers apply to a line, the constant declared last
@@ -48,7 +48,7 @@ public final class Answers {
         SKIP;
 
         /** Returns the answer that gives this meaning to a value. */
-        public String answer(String column, String value) {
+        public String formatAnswer(String column, String value) {
             return name().toLowerCase(Locale.ROOT) + "=" + column + "=" + value;
         }
     }
@@ -56,12 +56,12 @@ public final class Answers {
     /**
      * The role that the user assigned to a column.
      *
-     * @param role null for a column to ignore
+     * @param role the role, or null if the column is to be ignored
      * @param isUnitPrice whether the amount of a line is this column times its quantity
      */
     record Column(String label, Field role, boolean isUnitPrice) {}
 
-    /** The store that a name in the file means. */
+    /** Maps a store name in the file to the id of a store. */
     private record StoreName(String name, String store) {}
 
     /** The meaning of a value in a column. */
@@ -96,7 +96,7 @@ public final class Answers {
         return new Answers(all);
     }
 
-    /** Returns these answers without the one with this text. */
+    /** Returns a copy without the answer that has the given text. */
     public Answers without(String text) {
         Map<String, Answer> rest = new LinkedHashMap<>(byQuestion);
         rest.values().removeIf(answer -> answer.text().equals(text));
@@ -110,21 +110,23 @@ public final class Answers {
             case "column" -> {
                 require(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
                 boolean isUnitPrice = parts[1].equals(UNIT_PRICE);
-                Field role = isUnitPrice ? Field.AMOUNT : role(parts[1]);
+                Field role = isUnitPrice ? Field.AMOUNT : parseRole(parts[1]);
                 if (role != null && !Columns.mayHaveSeveral(role)) {
                     all.values().removeIf(old -> old.content() instanceof Column column && column.role() == role);
                 }
-                all.put("column " + key(parts[2]), new Answer(text, new Column(parts[2], role, isUnitPrice)));
+                all.put("column " + comparisonKey(parts[2]), new Answer(text, new Column(parts[2], role, isUnitPrice)));
             }
             case "sale", "return", "skip" -> {
                 require(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
-                Value value = new Value(parts[1], key(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
-                all.put("value " + key(parts[1]) + "=" + value.value(), new Answer(text, value));
+                Value value = new Value(
+                        parts[1], comparisonKey(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
+                all.put("value " + comparisonKey(parts[1]) + "=" + value.value(), new Answer(text, value));
             }
             case "store-name" -> {
                 int equals = argument.lastIndexOf('=');
                 require(equals > 0, text, "NAME=ID: the name in the file, and the id of the store");
-                StoreName store = new StoreName(key(argument.substring(0, equals)), argument.substring(equals + 1));
+                StoreName store =
+                        new StoreName(comparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
                 all.put("store " + store.name(), new Answer(text, store));
             }
             case "once-per" -> {
@@ -133,22 +135,22 @@ public final class Answers {
             }
             case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
             case "currency" -> {
-                require(!Money.currency(argument).isEmpty(), text, "a currency, such as USD");
-                all.put("currency", new Answer(text, Money.currency(argument)));
+                require(!Money.normalizeCurrency(argument).isEmpty(), text, "a currency, such as USD");
+                all.put("currency", new Answer(text, Money.normalizeCurrency(argument)));
             }
             case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
             case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
-            default -> throw new IllegalArgumentException("'" + displayText(text) + "' is not a known import option");
+            default -> throw new IllegalArgumentException("'" + toDisplayText(text) + "' is not a known import option");
         }
     }
 
-    private static void require(boolean holds, String text, String form) {
-        if (!holds) {
-            throw new IllegalArgumentException("--" + displayText(text).replaceFirst("=", " ") + ": give " + form);
+    private static void require(boolean condition, String text, String form) {
+        if (!condition) {
+            throw new IllegalArgumentException("--" + toDisplayText(text).replaceFirst("=", " ") + ": give " + form);
         }
     }
 
-    private static Field role(String name) {
+    private static Field parseRole(String name) {
         for (Field field : Field.values()) {
             if (field.name().equalsIgnoreCase(name)) {
                 return field;
@@ -157,35 +159,37 @@ public final class Answers {
         if (name.equals(IGNORE)) {
             return null;
         }
-        String roles = Arrays.stream(Field.values()).map(Answers::word).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException("'" + displayText(name) + "' is not a column role; use one of " + roles
+        String roles = Arrays.stream(Field.values()).map(Answers::roleName).collect(Collectors.joining(", "));
+        throw new IllegalArgumentException("'" + toDisplayText(name) + "' is not a column role; use one of " + roles
                 + ", " + UNIT_PRICE + ", " + IGNORE);
     }
 
-    private static String word(Field role) {
+    private static String roleName(Field role) {
         return role == null ? IGNORE : role.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Returns the answer that gives a column a role; null as the role ignores the column. */
-    public static String column(Field role, String label) {
-        return "column=" + word(role) + "=" + label;
+    /** Returns the answer that assigns a role to a column. If {@code role} is null, the answer ignores the column. */
+    public static String assignColumnRole(Field role, String label) {
+        return "column=" + roleName(role) + "=" + label;
     }
 
     /** Returns the answer that the amount of a line is this column times its quantity. */
-    public static String unitPrice(String label) {
+    public static String assignUnitPriceColumn(String label) {
         return "column=" + UNIT_PRICE + "=" + label;
     }
 
-    /** Returns the store that the user gave for a name in the file, or else that name. */
-    public String store(String name) {
-        Answer answer = byQuestion.get("store " + key(name));
+    /** Returns the store to which the user mapped a name in the file, or the name itself if there is no mapping. */
+    public String resolveStore(String name) {
+        Answer answer = byQuestion.get("store " + comparisonKey(name));
         return answer == null ? name : ((StoreName) answer.content()).store();
     }
 
     /** Returns a heading or value as one short line, the form used in messages and answers. */
-    public static String displayText(String text) {
-        String line =
-                GAPS.matcher(TextNormalizer.truncate(text)).replaceAll(" ").strip();
+    public static String toDisplayText(String text) {
+        String line = WHITESPACE
+                .matcher(TextNormalizer.truncate(text))
+                .replaceAll(" ")
+                .strip();
         boolean isLong = line.codePointCount(0, line.length()) > MAX_LENGTH;
         return isLong
                 ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)).strip()
@@ -193,25 +197,25 @@ public final class Answers {
     }
 
     /** Returns the form in which headings and values are compared: case, accents and spacing do not matter. */
-    public static String key(String text) {
-        return TextNormalizer.normalize(displayText(text));
+    public static String comparisonKey(String text) {
+        return TextNormalizer.normalize(toDisplayText(text));
     }
 
-    /** Returns the answers as texts, from which {@link #and} makes the same answers again. */
+    /** Returns the answers as texts, which {@link #and} can parse again. */
     public List<String> texts() {
         return byQuestion.values().stream().map(Answer::text).toList();
     }
 
     List<Column> columns() {
-        return all(Column.class);
+        return contentsOfType(Column.class);
     }
 
-    /** Returns the meanings of values; each value is a {@link #key}. */
+    /** Returns the answers about cell values. Each value is in the form of a {@link #comparisonKey}. */
     public List<Value> values() {
-        return all(Value.class);
+        return contentsOfType(Value.class);
     }
 
-    private <T> List<T> all(Class<T> kind) {
+    private <T> List<T> contentsOfType(Class<T> kind) {
         return byQuestion.values().stream()
                 .map(Answer::content)
                 .filter(kind::isInstance)
@@ -219,28 +223,28 @@ public final class Answers {
                 .toList();
     }
 
-    private Optional<String> argument(String question) {
+    private Optional<String> findArgument(String question) {
         return Optional.ofNullable(byQuestion.get(question)).map(answer -> (String) answer.content());
     }
 
     /** Returns whether the user said how to count an amount that repeats under one order number. */
-    public boolean coversOrders() {
+    public boolean hasOrderAnswer() {
         return byQuestion.containsKey(ORDERS);
     }
 
     /** Returns the order number column given with {@code --once-per}. */
     public Optional<String> oncePer() {
-        return argument(ORDERS).filter(column -> !column.isEmpty());
+        return findArgument(ORDERS).filter(column -> !column.isEmpty());
     }
 
-    /** Returns the currency of the shop, as {@link Money#currency} writes it. */
+    /** Returns the currency of the shop, as {@link Money#normalizeCurrency} writes it. */
     public String currency() {
-        return argument("currency").orElse(Money.REAL);
+        return findArgument("currency").orElse(Money.REAL);
     }
 
     /** Returns the order of day and month. */
     public Optional<ParsedDate.Order> order() {
-        return argument("days")
+        return findArgument("days")
                 .map(text -> text.equals("day-first") ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST);
     }
 

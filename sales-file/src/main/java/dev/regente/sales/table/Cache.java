@@ -15,7 +15,11 @@ public final class Cache<V> implements Function<String, V> {
     private final Function<String, V> function;
     private final Map<String, V> results = new HashMap<>();
 
-    /** @param function may return null, which is not cached */
+    /**
+     * Creates an empty cache.
+     *
+     * @param function the function whose results are cached; a null result is allowed but not cached
+     */
     public Cache(Function<String, V> function) {
         this.function = function;
     }

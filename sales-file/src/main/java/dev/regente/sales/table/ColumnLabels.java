@@ -15,34 +15,34 @@ public final class ColumnLabels {
      */
     public static List<String> all(List<String> header) {
         Map<String, Integer> counts = new HashMap<>();
-        header.forEach(heading -> counts.merge(Answers.key(heading), 1, Integer::sum));
+        header.forEach(heading -> counts.merge(Answers.comparisonKey(heading), 1, Integer::sum));
         List<String> labels = new ArrayList<>();
         for (String written : header) {
-            String heading = Answers.displayText(written);
+            String heading = Answers.toDisplayText(written);
             boolean isUsable = !heading.isEmpty()
                     && Character.isLetterOrDigit(heading.charAt(0))
                     && heading.indexOf('=') < 0
-                    && counts.get(Answers.key(written)) == 1;
+                    && counts.get(Answers.comparisonKey(written)) == 1;
             labels.add(isUsable ? heading : "#" + (labels.size() + 1));
         }
         return labels;
     }
 
-    /** Returns the index of the column with this label; -1 if there is none, or more than one. */
+    /** Returns the index of the column with this label, or -1 if no column or several columns have it. */
     public static int find(List<String> header, String label) {
         if (label.matches("#[1-9]\\d{0,3}")) {
             int number = Integer.parseInt(label.substring(1));
             return number <= header.size() ? number - 1 : -1;
         }
-        List<Integer> found = matching(header, label);
+        List<Integer> found = findMatchingColumns(header, label);
         return found.size() == 1 ? found.get(0) : -1;
     }
 
-    private static List<Integer> matching(List<String> header, String heading) {
-        String key = Answers.key(heading);
+    private static List<Integer> findMatchingColumns(List<String> header, String heading) {
+        String key = Answers.comparisonKey(heading);
         return IntStream.range(0, header.size())
-                .filter(i ->
-                        !header.get(i).isEmpty() && Answers.key(header.get(i)).equals(key))
+                .filter(i -> !header.get(i).isEmpty()
+                        && Answers.comparisonKey(header.get(i)).equals(key))
                 .boxed()
                 .toList();
     }

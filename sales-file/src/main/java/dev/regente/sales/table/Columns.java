@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /** The roles of a table's columns, recognised by their headings. */
 public final class Columns {
-    /** An amount as in bank statements: {@code 50,00 D}. */
+    /** Matches an amount with a debit or credit suffix, as in bank statements: {@code 50,00 D}. */
     private static final Pattern DEBIT_OR_CREDIT = Pattern.compile("(?i)([^a-z]*\\d[.,]\\d{2})\\s*(c|cr|d|dr|db)");
 
     /** Fields that may have several columns; their texts are joined. */
@@ -51,7 +51,7 @@ public final class Columns {
 
     private final boolean[] partsOfId;
 
-    /** The roles that the user gave, by column; null as a role ignores the column. */
+    /** The roles that the user gave, by column index. A null role means that the column is ignored. */
     private final Map<Integer, Field> answered = new TreeMap<>();
 
     private UnusableFile refusal;
@@ -132,7 +132,7 @@ public final class Columns {
         }
         if (found.size() > 1 && !mayHaveSeveral(field)) {
             String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
-            String answer = Answers.column(field, label(found.get(0)));
+            String answer = Answers.assignColumnRole(field, label(found.get(0)));
             recordRefusal(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
             found.subList(1, found.size()).clear();
         }
@@ -155,7 +155,7 @@ public final class Columns {
         }
     }
 
-    /** Returns why the table cannot be read with these headings. */
+    /** Returns the error that prevents the table from being read with these headings, or empty if there is none. */
     public Optional<UnusableFile> refusal() {
         return Optional.ofNullable(refusal);
     }
@@ -170,7 +170,7 @@ public final class Columns {
 
     /** Returns whether the user chose the column of this field. */
     public boolean isAnswered(Field field) {
-        return answered.containsValue(field) || (has(field) && isRenamed(first(field)));
+        return answered.containsValue(field) || (has(field) && isRenamed(firstIndex(field)));
     }
 
     /** Returns whether the user gave this column another name. */
@@ -178,18 +178,18 @@ public final class Columns {
         return !names.get(index).equals(Headings.normalize(header.get(index)));
     }
 
-    /** Returns the columns of a field. */
+    /** Returns the indexes of the columns that hold a field. */
     public List<Integer> indexes(Field field) {
         return indexes.get(field);
     }
 
-    /** Returns the first column of a field that the table has. */
-    public int first(Field field) {
+    /** Returns the index of the first column that holds a field. The table must have the field. */
+    public int firstIndex(Field field) {
         return indexes.get(field).get(0);
     }
 
     private String amountName() {
-        return names.get(first(Field.AMOUNT));
+        return names.get(firstIndex(Field.AMOUNT));
     }
 
     /** Returns the heading of a column without case, accents and punctuation. */
@@ -221,7 +221,10 @@ public final class Columns {
         return TextNormalizer.hasDigit(text, '1');
     }
 
-    /** Rejects an unknown date column: without a date column, all sales would silently get today's date. */
+    /**
+     * Rejects the table if it has no recognized date column but some heading mentions a date. Otherwise all sales would
+     * silently get today's date.
+     */
     private void rejectUnknownDate() {
         for (int i = 0; i < names.size() && !has(Field.DATE); i++) {
             if (!answered.containsKey(i)
@@ -237,20 +240,20 @@ public final class Columns {
         String label = label(index);
         return new UnusableFile(
                         "file-date",
-                        Answers.displayText(header.get(index)),
-                        Answers.column(Field.DATE, label),
-                        Answers.column(null, label))
+                        Answers.toDisplayText(header.get(index)),
+                        Answers.assignColumnRole(Field.DATE, label),
+                        Answers.assignColumnRole(null, label))
                 .withHeadings(header);
     }
 
-    /** Rejects a column that may hold a unit price, because the table also has a column with quantities. */
+    /** Rejects the table if it has a quantity column and its amount column may hold unit prices rather than totals. */
     private void rejectUnitPrice() {
         if (!has(Field.AMOUNT)
                 || answered.containsValue(Field.AMOUNT)
                 || names.stream().noneMatch(Headings.QUANTITIES::contains)) {
             return;
         }
-        int column = first(Field.AMOUNT);
+        int column = firstIndex(Field.AMOUNT);
         boolean total = !findIndexes(Field.AMOUNT, 1).isEmpty();
         if (Headings.PRICES.contains(names.get(column)) || (total && ranks.get(Field.AMOUNT) == 0)) {
             recordRefusal(new UnusableFile("file-price", header.get(column)), true);
@@ -271,7 +274,7 @@ public final class Columns {
     }
 
     /** Returns the columns that identify the till. Each till may have its own sequence of order numbers. */
-    public List<Integer> tills() {
+    public List<Integer> tillColumns() {
         return tills;
     }
 
@@ -282,7 +285,7 @@ public final class Columns {
 
     /** Returns whether a line repeats the headings of this table, as in joined files and on printed pages. */
     public boolean isRepeatedHeader(List<String> cells) {
-        return mayBeHeader(cells) && Headings.normalized(cells).equals(Headings.normalized(header));
+        return mayBeHeader(cells) && Headings.normalizeAll(cells).equals(Headings.normalizeAll(header));
     }
 
     /** Returns whether a line has the headings of another table with amounts. */
@@ -290,7 +293,7 @@ public final class Columns {
         if (!mayBeHeader(cells) || cells.stream().anyMatch(cell -> TextNormalizer.hasDigit(cell, '0'))) {
             return false;
         }
-        List<String> found = Headings.normalized(cells);
+        List<String> found = Headings.normalizeAll(cells);
         long known = found.stream()
                 .filter(name -> Arrays.stream(Field.values()).anyMatch(field -> field.hasName(name)))
                 .count();
@@ -324,7 +327,7 @@ public final class Columns {
 
     /** Returns the heading of the first column of a field, as it is in the file. */
     public String heading(Field field) {
-        return header.get(first(field));
+        return header.get(firstIndex(field));
     }
 
     public boolean has(Field field) {
@@ -333,7 +336,7 @@ public final class Columns {
 
     /** Returns whether the heading of the dates says that their times are in UTC. */
     public boolean hasTimesInUtc() {
-        Matcher zone = has(Field.DATE) ? Headings.ZONE.matcher(names.get(first(Field.DATE))) : null;
+        Matcher zone = has(Field.DATE) ? Headings.ZONE.matcher(names.get(firstIndex(Field.DATE))) : null;
         return zone != null
                 && zone.matches()
                 && !zone.group(2).equals("brt")
@@ -343,7 +346,7 @@ public final class Columns {
     /**
      * Returns the amount of a line; empty if it is missing or ambiguous. Converts from cents if the heading says so.
      */
-    public Optional<BigDecimal> amount(List<String> cells, Money.Decimals decimals) {
+    public Optional<BigDecimal> parseAmount(List<String> cells, Money.Decimals decimals) {
         String written = text(Field.AMOUNT, cells);
         boolean endsWithLetter = !written.isEmpty()
                 && written.length() <= Money.MAX_LENGTH
@@ -360,7 +363,7 @@ public final class Columns {
                         : amount)
                 .flatMap(amount -> quantityColumn < 0
                         ? Optional.of(amount)
-                        : Money.quantity(cell(cells, quantityColumn), decimals)
+                        : Money.parseQuantity(cell(cells, quantityColumn), decimals)
                                 .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
                                         .setScale(2, RoundingMode.HALF_UP)));
     }
@@ -370,7 +373,7 @@ public final class Columns {
         return quantityColumn >= 0;
     }
 
-    /** Returns all headings as {@link #name} does. */
+    /** Returns the normalized headings of all columns; see {@link #name}. */
     public List<String> names() {
         return names;
     }
@@ -390,7 +393,7 @@ public final class Columns {
         return Headings.QUANTITIES.contains(names.get(index));
     }
 
-    /** Returns whether debit and credit are kinds of cards in this file. */
+    /** Returns whether "debit" and "credit" mean card types in this file. */
     public boolean hasCards() {
         return names.stream().anyMatch(name -> Headings.CARD.matcher(name).matches());
     }
@@ -404,7 +407,7 @@ public final class Columns {
     }
 
     /** Returns the indexes of the columns without a known role, except those that the user said to ignore. */
-    public List<Integer> unknown() {
+    public List<Integer> unknownColumns() {
         return unknown;
     }
 
@@ -418,10 +421,10 @@ public final class Columns {
     }
 
     /** Returns the index of the last column that every sale needs. */
-    public int lastRequired() {
+    public int lastRequiredIndex() {
         int last = 0;
         for (Field field : List.of(Field.STORE, Field.AMOUNT, Field.DATE)) {
-            last = Math.max(last, has(field) ? first(field) : 0);
+            last = Math.max(last, has(field) ? firstIndex(field) : 0);
         }
         return last;
     }
@@ -431,7 +434,10 @@ public final class Columns {
         return header;
     }
 
-    /** Returns the text of a field in a line, or an empty text. Texts of several columns are joined. */
+    /**
+     * Returns the text of a field in a line, or an empty string if there is none. If the field has several columns,
+     * their texts are joined.
+     */
     public String text(Field field, List<String> cells) {
         List<Integer> found = indexes.get(field);
         if (found.size() <= 1) {
@@ -467,15 +473,15 @@ public final class Columns {
 
     /** Returns the cell to the right of the column of {@code field}. */
     public String textAfter(Field field, List<String> cells) {
-        return has(field) ? cell(cells, first(field) + 1) : "";
+        return has(field) ? cell(cells, firstIndex(field) + 1) : "";
     }
 
-    /** Returns the role of the column to the right of that of {@code field}. */
+    /** Returns the role of the column to the right of the column of {@code field}. */
     public Optional<Field> fieldAfter(Field field) {
-        return has(field) ? field(first(field) + 1) : Optional.empty();
+        return has(field) ? field(firstIndex(field) + 1) : Optional.empty();
     }
 
-    /** Returns a cell of a line, or an empty text. */
+    /** Returns a cell of a line, or an empty string if the line is too short. */
     public static String cell(List<String> cells, int column) {
         return column < cells.size() ? cells.get(column) : "";
     }

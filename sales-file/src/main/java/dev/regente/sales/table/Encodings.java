@@ -29,8 +29,8 @@ final class Encodings {
     private Encodings() {}
 
     /**
-     * Detects UTF-16 by its byte-order mark or zeros. Any other text is UTF-8 if the whole file is valid UTF-8, else
-     * Windows-1252.
+     * Detects UTF-16 by its byte-order mark or by zero bytes. Any other file is read as UTF-8 if it is entirely valid
+     * UTF-8, and as Windows-1252 otherwise.
      */
     static Charset detect(FileContent content, byte[] start) throws IOException {
         int first = start[0] & 0xFF;
@@ -44,7 +44,7 @@ final class Encodings {
         try (Reader text = new InputStreamReader(content.open(), StandardCharsets.UTF_8.newDecoder())) {
             char[] buffer = new char[65_536];
             while (text.read(buffer) >= 0) {
-                // only checks that the whole file is valid UTF-8
+                // The text is discarded. Decoding it throws an exception unless the whole file is valid UTF-8.
             }
             return StandardCharsets.UTF_8;
         } catch (CharacterCodingException e) {
@@ -58,7 +58,7 @@ final class Encodings {
             int before = 0;
             boolean euro = false;
             for (int next = in.read(); next >= 0; next = in.read()) {
-                // a euro sign inside a word is the Ç of MS-DOS
+                // A euro sign inside a word is really a Ç in an MS-DOS encoding.
                 boolean letters = euro && Character.isLetter(next);
                 euro = next == 0x80 && Character.isLetter(before);
                 if (letters || (OTHER_LETTERS.indexOf(next) >= 0 && Character.isLetter(before))) {

@@ -81,12 +81,15 @@ public enum Field {
             |quantidade|quantity|qtde?|prazo|policy|politica)\\b)(?=.*\\b(amount|valor|value)\\b|(?!.*\\b(items?|itens)\\b))
             .*\\b(refund|reembols|rembours|rimbors|devolv|devoluc|devuelt|estorn|chargeback|valor cancelad|amount cancel|returns).*"""),
     CURRENCY("currency, moeda", "currency code, codigo da moeda, wahrung"),
-    /** The number of an order, which may have several lines. */
+    /** The order number. Several lines may belong to the same order. */
     ORDER("", """
             pedido, numero do pedido, n do pedido, no do pedido, id do pedido, codigo do pedido, order,
             order number, order no, order id, bestellnummer""");
 
-    /** The fields on which generated ids depend. This must never change, because servers have sales with these ids. */
+    /**
+     * The fields on which generated ids depend. This must never change, because the servers have already stored sales
+     * under generated ids.
+     */
     public static final List<Field> ID_FIELDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
 
     /** The highest rank that {@link #hasName(String, int)} accepts. */
@@ -96,11 +99,11 @@ public enum Field {
             "(total |gross )?(faturamento|revenue|facturacion)( total| bruto)?|(valor|total) faturado|receita (total|bruta)");
 
     private final Set<String> names;
-    /** Used only if no column has one of {@link #names}. */
+    /** Further headings for this field, which are used only if no column has one of the primary {@link #names}. */
     private final Set<String> alternativeNames;
     /**
-     * Used only if no column has one of the other names. Release 0.2 ignored such columns, so generated ids ignore
-     * them, too.
+     * A pattern for headings, which is used only if no column has a primary or alternative name. Release 0.2 ignored
+     * such columns, so generated ids ignore them, too.
      */
     private final Pattern headingPattern;
 

@@ -44,7 +44,7 @@ public abstract class FileContent {
         };
     }
 
-    /** Returns content in memory. */
+    /** Returns content that is held in memory, such as an upload. */
     public static FileContent of(byte[] bytes, Limits limits) {
         return new FileContent(limits) {
             @Override
@@ -68,7 +68,10 @@ public abstract class FileContent {
 
     abstract SeekableByteChannel openChannel() throws IOException;
 
-    /** Call this only after {@link WorkbookCheck}: the library allocates whatever a workbook asks for. */
+    /**
+     * Opens the content as an Excel workbook. Call this only after {@link WorkbookCheck} has accepted the content,
+     * because the Excel library allocates as much memory as the workbook declares.
+     */
     abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
 
     public Limits limits() {

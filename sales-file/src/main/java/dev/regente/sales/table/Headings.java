@@ -22,7 +22,7 @@ public final class Headings {
 
     static final Pattern DATE_WORD = Pattern.compile("\\b(data|date|datum|fecha|dia|day|mes|month|monat)\\b");
 
-    /** The time zone after a heading such as {@code Created (UTC)}. */
+    /** Matches a heading that ends with a time zone, such as {@code Created (UTC)}. */
     static final Pattern ZONE = Pattern.compile("(.+) (utc|gmt|brt|z)(?: (\\d+).*)?");
 
     private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
@@ -71,8 +71,8 @@ public final class Headings {
     }
 
     /**
-     * Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}; -1 if
-     * there is none.
+     * Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}, or -1
+     * if there is none.
      */
     public static int findQuantityColumn(List<String> names) {
         return IntStream.range(0, names.size())
@@ -82,7 +82,10 @@ public final class Headings {
                 .orElse(-1);
     }
 
-    /** Returns the columns of money in and money out; empty unless there is one of each. */
+    /**
+     * Returns the indexes of the credit column and the debit column, or an empty list unless there is exactly one of
+     * each.
+     */
     static List<Integer> findCreditAndDebitColumns(List<String> names) {
         List<Integer> found = Stream.of(MONEY_IN, MONEY_OUT)
                 .flatMap(heading -> IntStream.range(0, names.size())
@@ -102,7 +105,7 @@ public final class Headings {
                 || (field == Field.AMOUNT && !findCreditAndDebitColumns(names).isEmpty());
     }
 
-    static List<String> normalized(List<String> cells) {
+    static List<String> normalizeAll(List<String> cells) {
         return cells.stream()
                 .map(Headings::normalize)
                 .filter(name -> !name.isEmpty())

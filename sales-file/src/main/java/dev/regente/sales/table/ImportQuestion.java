@@ -31,14 +31,14 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
          */
         TOTAL;
 
-        /** Returns the name for programs and for the keys of messages. */
+        /** Returns the lower-case name, which is used in JSON output and in message keys. */
         public String word() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
 
     /**
-     * A column or value, with the number and the sum of its lines.
+     * One option of a question: a column or value, with the number of its lines and their total amount.
      *
      * @param answers the possible answers; empty for a value that is known, and only shown for comparison
      */

@@ -8,20 +8,20 @@ import java.time.Duration;
  * @param lines the maximum number of lines, including empty ones
  * @param unpackedBytes the maximum uncompressed size of a workbook's parts, and of all its cells as text
  * @param keptBytes the maximum memory for a workbook's shared strings, formulas and formats
- * @param deadlineNanos the value of {@link System#nanoTime} at which reading ends
+ * @param deadlineNanos the value of {@link System#nanoTime} after which reading is aborted
  */
 public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlineNanos) {
-    /** The bytes of heap for each line of a file, which hold its hashes. */
+    /** The estimated heap usage in bytes for each line of a file, which is needed for the hashes of the line. */
     private static final int HEAP_PER_LINE = 50;
 
-    /** Returns the limits for a user's own file, which may fill the heap of this program and take any time. */
+    /** Returns the limits for a user's own file, which may use the whole heap and has no deadline. */
     public static Limits ofOwnFile() {
         long heap = Runtime.getRuntime().maxMemory();
         int lines = (int) Math.min(heap / HEAP_PER_LINE, 100_000_000);
         return new Limits(lines, 2L << 30, heap / 2, System.nanoTime() + Long.MAX_VALUE / 2);
     }
 
-    /** Returns the limits for an upload that must be read within this time from now. */
+    /** Returns the limits for an upload that must be read within {@code time} from now. */
     public static Limits ofUpload(Duration time) {
         return new Limits(20_000, 32L << 20, 24L << 20, System.nanoTime() + time.toNanos());
     }

@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses amounts as people, tills and spreadsheets write them: with or without currency and grouping, negative in any
- * usual form.
+ * Parses amounts as people, tills and spreadsheets write them: with or without a currency and thousands separators, and
+ * with a minus sign or parentheses if negative.
  */
 public final class Money {
     /** The decimal separator, as far as the file shows it. */
@@ -30,7 +30,7 @@ public final class Money {
     /** The maximum length of an amount, including any padding that a spreadsheet adds. */
     public static final int MAX_LENGTH = 80;
 
-    private static final Pattern WIDE_GAP = Pattern.compile("\\s{3,}");
+    private static final Pattern LONG_WHITESPACE = Pattern.compile("\\s{3,}");
     private static final String CURRENCY = "(?:r\\$|brl|reais|real|\\$)";
     private static final Pattern BEFORE_BRACKETS = Pattern.compile("(?i)^" + CURRENCY + "\\s*(?=\\()");
     private static final Pattern SIGN_AND_CURRENCY =
@@ -45,11 +45,12 @@ public final class Money {
     private Money() {}
 
     /**
-     * Parses an amount and returns it with two decimals; empty for any other text. {@code 1.234} has different values
-     * in Brazil and in the United States: it is accepted only if the decimal separator of the file is known.
+     * Parses an amount and returns it with two decimals, or empty if the text is not an amount. {@code 1.234} has
+     * different values in Brazil and in the United States: it is accepted only if the decimal separator of the file is
+     * known.
      */
     public static Optional<BigDecimal> parse(String written, Decimals decimals) {
-        long simple = simpleCents(written);
+        long simple = parseSimpleCents(written);
         if (simple >= 0) {
             return Optional.of(BigDecimal.valueOf(simple, 2));
         }
@@ -73,10 +74,10 @@ public final class Money {
     }
 
     /**
-     * Parses a number of pieces, or a weight with three decimals. Returns empty if it is unclear whether those are
-     * thousands.
+     * Parses a number of pieces, or a weight with three decimals. Returns empty if the three digits could be either
+     * decimals or a group of thousands.
      */
-    public static Optional<BigDecimal> quantity(String written, Decimals decimals) {
+    public static Optional<BigDecimal> parseQuantity(String written, Decimals decimals) {
         char separator = decimals == Decimals.COMMA ? ',' : '.';
         boolean isWeight = written.matches("-?0[.,]\\d{3}")
                 || (decimals != Decimals.UNKNOWN && written.matches("-?\\d{1,3}[" + separator + "]\\d{3}"));
@@ -87,7 +88,7 @@ public final class Money {
      * Parses the most common formats, such as 1234 or 1234,50, without regular expressions. Returns the cents, or -1
      * for any other text.
      */
-    private static long simpleCents(String text) {
+    private static long parseSimpleCents(String text) {
         int length = text.length();
         boolean hasCents = length > 3 && (text.charAt(length - 3) == ',' || text.charAt(length - 3) == '.');
         int digits = hasCents ? length - 3 : length;
@@ -113,17 +114,20 @@ public final class Money {
 
     /**
      * Converts an amount that a user typed to the format of the servers: {@code R$ 1.234,50} gives {@code 1234,50}.
-     * Empty if it is not an amount above zero, and for the ambiguous {@code 1.234}.
+     * Returns empty if the text is not a positive amount, or is ambiguous like {@code 1.234}.
      */
     public static Optional<String> parseTyped(String written) {
         return parse(written, Decimals.UNKNOWN)
                 .filter(amount -> amount.signum() > 0)
                 .map(BigDecimal::toPlainString)
-                .map(amount -> decimals(written) == Decimals.COMMA ? amount.replace('.', ',') : amount);
+                .map(amount -> detectDecimalSeparator(written) == Decimals.COMMA ? amount.replace('.', ',') : amount);
     }
 
-    /** Returns a currency without case and punctuation; all names of the real are {@link #REAL}. */
-    public static String currency(String written) {
+    /**
+     * Returns a currency name in lower case and without punctuation. All names of the Brazilian real give
+     * {@link #REAL}.
+     */
+    public static String normalizeCurrency(String written) {
         String text = TextNormalizer.normalize(written);
         if (text.matches("\\d{2,3}")) {
             return Currency.getAvailableCurrencies().stream()
@@ -141,23 +145,23 @@ public final class Money {
         if (written.length() > MAX_LENGTH) {
             return "";
         }
-        // full-width digits, non-breaking spaces and the typographic minus
+        // Replace full-width digits, non-breaking spaces and typographic minus signs with their ASCII forms.
         String text = Normalizer.normalize(written, Normalizer.Form.NFKC)
                 .replace('\u2212', '-')
                 .replace('\u2013', '-')
                 .replace('\u2019', '\'')
                 .strip();
         // Long runs of spaces would make the regular expressions backtrack excessively.
-        return WIDE_GAP.matcher(text).replaceAll("  ");
+        return LONG_WHITESPACE.matcher(text).replaceAll("  ");
     }
 
     private static Optional<BigDecimal> parseDigits(String digits, Decimals decimals) {
         if (digits.matches("\\d+")) {
-            return value(digits, "0");
+            return toAmount(digits, "0");
         }
         Matcher cents = CENTS.matcher(digits);
         if (cents.matches()) {
-            return value(cents.group(1).isEmpty() ? "0" : cents.group(1), cents.group(3));
+            return toAmount(cents.group(1).isEmpty() ? "0" : cents.group(1), cents.group(3));
         }
         Matcher grouped = GROUPED.matcher(digits);
         if (!grouped.matches() || grouped.group(2).equals(grouped.group(3))) {
@@ -165,24 +169,24 @@ public final class Money {
         }
         String whole = grouped.group(1).replaceAll("\\D", "");
         if (grouped.group(3) != null) {
-            return value(whole, grouped.group(4));
+            return toAmount(whole, grouped.group(4));
         }
         boolean certain = digits.length() > 7 || " '".contains(grouped.group(2));
         Decimals other = grouped.group(2).equals(".") ? Decimals.COMMA : Decimals.POINT;
-        return (certain || decimals == other) && !digits.startsWith("0") ? value(whole, "0") : Optional.empty();
+        return (certain || decimals == other) && !digits.startsWith("0") ? toAmount(whole, "0") : Optional.empty();
     }
 
-    private static Optional<BigDecimal> value(String whole, String cents) {
+    private static Optional<BigDecimal> toAmount(String whole, String cents) {
         String significant = whole.replaceFirst("^0+(?=\\d)", "");
         return significant.length() > MAX_DIGITS
                 ? Optional.empty()
                 : Optional.of(new BigDecimal(significant + "." + cents).setScale(2));
     }
 
-    /** Returns the decimal separator of this amount if it is certain. */
-    public static Decimals decimals(String written) {
+    /** Returns the decimal separator that this amount uses, or {@code UNKNOWN} if the amount does not show it. */
+    public static Decimals detectDecimalSeparator(String written) {
         int last = written.length() - 3;
-        if (last > 0 && simpleCents(written) >= 0) {
+        if (last > 0 && parseSimpleCents(written) >= 0) {
             char sign = written.charAt(last);
             return sign == ',' ? Decimals.COMMA : sign == '.' ? Decimals.POINT : Decimals.UNKNOWN;
         }

@@ -88,7 +88,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         return parse(written, ZoneId.systemDefault());
     }
 
-    /** @param zone the time zone of the shop, to which a time in UTC is converted */
+    /** Parses a date. If it has a time in UTC, the date is converted to the shop's time zone {@code zone}. */
     private static Optional<ParsedDate> parse(String written, ZoneId zone) {
         String text = TextNormalizer.normalize(written).strip();
         if (text.length() > MAX_LENGTH) {
@@ -100,13 +100,13 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             return parseDate(text);
         }
         Optional<ParsedDate> day = parseDate(text.substring(0, time.start()));
-        return time.group(5) == null ? day : day.map(days -> days.fromUtc(time, zone));
+        return time.group(5) == null ? day : day.map(days -> days.convertFromUtc(time, zone));
     }
 
     private static Optional<ParsedDate> parseDate(String text) {
         Matcher match = YEAR_FIRST.matcher(text);
         if (match.matches()) {
-            return unambiguous(match.group(1), match.group(3), match.group(4));
+            return parseUnambiguous(match.group(1), match.group(3), match.group(4));
         }
         match = YEAR_LAST.matcher(text);
         if (match.matches()) {
@@ -115,51 +115,52 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
             String third = match.group(4);
             boolean yearMayBeFirst =
                     match.group(2).equals("-") && match.group(4).length() == 2;
-            return inBothOrders(first, second, third)
-                    // rejects 26-11-02 and 26/11/02, which most likely begin with the year 2026
-                    .filter(days -> days.isRecent() || !(yearMayBeFirst || isRecent(date(first, second, third))));
+            return parseInBothOrders(first, second, third)
+                    // Reject 26-11-02 and 26/11/02, which most likely begin with the year 2026
+                    .filter(days ->
+                            days.isRecent() || !(yearMayBeFirst || isRecent(createDateOrNull(first, second, third))));
         }
         match = DIGITS.matcher(text);
         if (match.matches()) {
-            Optional<ParsedDate> days = inBothOrders(match.group(1), match.group(2), match.group(3));
+            Optional<ParsedDate> days = parseInBothOrders(match.group(1), match.group(2), match.group(3));
             Matcher yearFirst = DIGITS_YEAR_FIRST.matcher(text);
             return days.isEmpty() && yearFirst.matches()
-                    ? unambiguous(yearFirst.group(1), yearFirst.group(2), yearFirst.group(3))
+                    ? parseUnambiguous(yearFirst.group(1), yearFirst.group(2), yearFirst.group(3))
                     : days;
         }
         match = NAMED.matcher(text);
         if (match.matches()) {
-            return withMonthName(match.group(3), match.group(2), match.group(1));
+            return parseWithMonthName(match.group(3), match.group(2), match.group(1));
         }
         match = NAMED_FIRST.matcher(text);
         if (match.matches()) {
-            return withMonthName(match.group(3), match.group(1), match.group(2));
+            return parseWithMonthName(match.group(3), match.group(1), match.group(2));
         }
         match = NAMED_LAST.matcher(text);
-        return match.matches() ? withMonthName(match.group(1), match.group(2), match.group(3)) : Optional.empty();
+        return match.matches() ? parseWithMonthName(match.group(1), match.group(2), match.group(3)) : Optional.empty();
     }
 
-    private static Optional<ParsedDate> withMonthName(String year, String month, String day) {
+    private static Optional<ParsedDate> parseWithMonthName(String year, String month, String day) {
         String prefix = month.substring(0, 3);
         for (int i = 0; i < MONTHS.size(); i++) {
             if (MONTHS.get(i).contains(prefix)) {
-                return unambiguous(year, Integer.toString(i + 1), day);
+                return parseUnambiguous(year, Integer.toString(i + 1), day);
             }
         }
         return Optional.empty();
     }
 
-    private static Optional<ParsedDate> unambiguous(String year, String month, String day) {
-        LocalDate only = date(year, month, day);
+    private static Optional<ParsedDate> parseUnambiguous(String year, String month, String day) {
+        LocalDate only = createDateOrNull(year, month, day);
         return only == null ? Optional.empty() : Optional.of(new ParsedDate(only, only));
     }
 
-    private static Optional<ParsedDate> inBothOrders(String first, String second, String year) {
-        ParsedDate days = new ParsedDate(date(year, second, first), date(year, first, second));
+    private static Optional<ParsedDate> parseInBothOrders(String first, String second, String year) {
+        ParsedDate days = new ParsedDate(createDateOrNull(year, second, first), createDateOrNull(year, first, second));
         return days.dayFirst == null && days.monthFirst == null ? Optional.empty() : Optional.of(days);
     }
 
-    private static LocalDate date(String year, String month, String day) {
+    private static LocalDate createDateOrNull(String year, String month, String day) {
         int full = Integer.parseInt(year) + (year.length() == 2 ? 2000 : 0);
         try {
             return full < MIN_YEAR || full > MAX_YEAR
@@ -184,7 +185,7 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
     /**
      * Converts a time in UTC to the local date. Midnight is not converted, because it stands for a date without a time.
      */
-    private ParsedDate fromUtc(Matcher time, ZoneId zone) {
+    private ParsedDate convertFromUtc(Matcher time, ZoneId zone) {
         LocalTime hour;
         try {
             int written = Integer.parseInt(time.group(1));
@@ -197,10 +198,10 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
         }
         return hour.equals(LocalTime.MIDNIGHT)
                 ? this
-                : new ParsedDate(local(dayFirst, hour, zone), local(monthFirst, hour, zone));
+                : new ParsedDate(toLocalDate(dayFirst, hour, zone), toLocalDate(monthFirst, hour, zone));
     }
 
-    private static LocalDate local(LocalDate day, LocalTime hour, ZoneId zone) {
+    private static LocalDate toLocalDate(LocalDate day, LocalTime hour, ZoneId zone) {
         return day == null
                 ? null
                 : day.atTime(hour)
@@ -209,12 +210,12 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                         .toLocalDate();
     }
 
-    /** Returns the date in one of the two orders. */
-    public Optional<LocalDate> in(Order order) {
+    /** Returns the date that results from the given order of day and month, or empty if that date does not exist. */
+    public Optional<LocalDate> resolve(Order order) {
         return Optional.ofNullable(order == Order.DAY_FIRST ? dayFirst : monthFirst);
     }
 
-    /** Returns whether both orders give a date, and not the same one. */
+    /** Returns whether the two orders of day and month give two different valid dates. */
     public boolean isAmbiguous() {
         return dayFirst != null && monthFirst != null && !dayFirst.equals(monthFirst);
     }
@@ -231,13 +232,14 @@ public record ParsedDate(LocalDate dayFirst, LocalDate monthFirst) {
                 .plusDays(number.setScale(0, RoundingMode.FLOOR).longValueExact());
     }
 
-    /** Returns a time without a zone as a time in UTC; any other text is returned unchanged. */
-    public static String inUtc(String written) {
+    /** Appends "UTC" to a date and time that has no time zone. Any other text is returned unchanged. */
+    public static String appendUtcIfUnzoned(String written) {
         return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
     }
 
     /**
-     * Parses a cell of a date column, which may also hold a serial number, or eight digits without their leading zero.
+     * Parses a cell of a date column, which may also hold a serial number, or a date such as 02112026 whose leading
+     * zero was dropped.
      *
      * @param zone the time zone of the shop, to which a time in UTC is converted
      */

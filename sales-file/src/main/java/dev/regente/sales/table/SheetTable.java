@@ -49,7 +49,7 @@ final class SheetTable implements Table {
     private final ReadableWorkbook workbook;
     private final Stream<Row> stream;
     private final Iterator<Row> rows;
-    private final Cache<Boolean> dateFormats = new Cache<>(SheetTable::showsDate);
+    private final Cache<Boolean> dateFormats = new Cache<>(SheetTable::isDatePattern);
     private int number;
     private int rowCount;
     private long cellCount;
@@ -62,23 +62,23 @@ final class SheetTable implements Table {
         rows = stream.iterator();
     }
 
-    /** A workbook whose parts are within the limits. */
-    static final class Book {
+    /** A workbook that has passed {@link WorkbookCheck} and is therefore safe to open. */
+    static final class CheckedWorkbook {
         private final FileContent file;
         private final WorkbookCheck check;
         private final Set<String> checkedSheets = new HashSet<>();
 
-        Book(FileContent file) throws IOException {
+        CheckedWorkbook(FileContent file) throws IOException {
             this.file = file;
             try {
                 check = new WorkbookCheck(file);
             } catch (IOException | RuntimeException e) {
-                throw unusable(e);
+                throw toUnusableFile(e);
             }
         }
 
         /** Returns the names of the visible sheets. */
-        List<String> sheets() throws IOException {
+        List<String> readSheetNames() throws IOException {
             try (ReadableWorkbook workbook = open(file)) {
                 return workbook.getSheets()
                         .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
@@ -99,7 +99,7 @@ final class SheetTable implements Table {
                 return new SheetTable(workbook, sheet, file.limits());
             } catch (IOException | RuntimeException e) {
                 workbook.close();
-                throw unusable(e);
+                throw toUnusableFile(e);
             }
         }
     }
@@ -108,18 +108,19 @@ final class SheetTable implements Table {
         try {
             return file.openWorkbook(new ReadingOptions(true, true));
         } catch (ExcelReaderException e) {
-            // some programs write workbooks without styles, which makes the library fail
+            // Some programs write workbooks without styles, which makes the library fail. Retry without reading the
+            // styles.
             try {
                 return file.openWorkbook(new ReadingOptions(false, true));
             } catch (IOException | RuntimeException again) {
-                throw unusable(again);
+                throw toUnusableFile(again);
             }
         } catch (IOException | RuntimeException e) {
-            throw unusable(e);
+            throw toUnusableFile(e);
         }
     }
 
-    private static IOException unusable(Exception e) {
+    private static IOException toUnusableFile(Exception e) {
         for (Throwable cause = e; cause != null; cause = cause.getCause()) {
             if (cause instanceof UnusableFile known) {
                 return known;
@@ -137,7 +138,7 @@ final class SheetTable implements Table {
                 return null;
             }
             Row row = rows.next();
-            // some programs omit the row numbers
+            // Some programs omit the row numbers.
             number = Math.max(number + 1, Math.min(row.getRowNum(), Integer.MAX_VALUE / 2));
             limits.checkLine(++rowCount);
             cellCount += row.getCellCount();
@@ -147,24 +148,24 @@ final class SheetTable implements Table {
             int length = 0;
             for (int i = 0; i < count; i++) {
                 Cell cell = row.getCell(i);
-                String text = cell == null ? "" : text(cell);
+                String text = cell == null ? "" : formatCell(cell);
                 length += text.length();
                 Limits.check("row", length, MAX_ROW_LENGTH);
-                cells.add(TextTable.clean(text));
+                cells.add(TextTable.trim(text));
             }
             // Many cells can share one long text, so the size of the file does not limit this total.
             characters += length;
             Limits.check("unpacked", characters, limits.unpackedBytes());
             return new Line(number, cells, String.join(";", cells), null);
         } catch (RuntimeException e) {
-            throw unusable(e);
+            throw toUnusableFile(e);
         }
     }
 
-    private String text(Cell cell) {
+    private String formatCell(Cell cell) {
         Object value = cell.getValue();
         if (value == null) {
-            // a formula without a result is not an empty cell
+            // A formula without a cached result must not look like an empty cell.
             return cell.getType() == CellType.FORMULA ? "=" + cell.getFormula() : "";
         }
         if (!(value instanceof BigDecimal amount)) {
@@ -177,30 +178,30 @@ final class SheetTable implements Table {
             return cell.getRawValue();
         }
         String format = cell.getDataFormatString();
-        if (isDate(cell.getDataFormatId(), format) && ParsedDate.isSerial(amount)) {
+        if (isDateFormat(cell.getDataFormatId(), format) && ParsedDate.isSerial(amount)) {
             return ParsedDate.ofSerial(amount, workbook.isDate1904()).toString();
         }
         BigDecimal exact = amount.round(PRECISION);
-        if (exact.stripTrailingZeros().scale() > 2 && shownWithTwoDecimals(cell.getDataFormatId(), format)) {
+        if (exact.stripTrailingZeros().scale() > 2 && isShownWithTwoDecimals(cell.getDataFormatId(), format)) {
             exact = exact.setScale(2, RoundingMode.HALF_UP);
         }
         return exact.signum() == 0 ? "0" : exact.stripTrailingZeros().toPlainString();
     }
 
     /** Returns whether a format is a built-in date format, or shows a day or a year. */
-    private boolean isDate(Integer id, String format) {
+    private boolean isDateFormat(Integer id, String format) {
         if (id != null && ((id >= 14 && id <= 17) || id == 22 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58))) {
             return true;
         }
         return format != null && dateFormats.apply(format);
     }
 
-    private static boolean showsDate(String format) {
+    private static boolean isDatePattern(String format) {
         String codes = FORMAT_LITERALS.matcher(format).replaceAll("").toLowerCase(Locale.ROOT);
         return !format.equalsIgnoreCase("General") && (codes.contains("d") || codes.contains("y"));
     }
 
-    private static boolean shownWithTwoDecimals(Integer id, String format) {
+    private static boolean isShownWithTwoDecimals(Integer id, String format) {
         boolean builtIn = id != null && (id == 2 || id == 4 || id == 7 || id == 8 || id == 39 || id == 40 || id == 44);
         return builtIn || (format != null && TWO_DECIMALS.matcher(format).find());
     }

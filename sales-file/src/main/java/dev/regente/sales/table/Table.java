@@ -7,10 +7,10 @@ import java.util.List;
 /** The lines of a table, read one at a time from the first to the last. */
 public interface Table extends Closeable {
     /**
-     * One line of the table. A quoted line break makes it span several lines of text.
+     * One line of the table. It spans several lines of text if a quoted cell contains a line break.
      *
-     * @param number the line number from one, as editors and spreadsheets show it
-     * @param cells without surrounding white space; empty if there is a fault
+     * @param number the line number, starting at 1, as editors and spreadsheets show it
+     * @param cells the cells without surrounding white space, or an empty list if the line is unreadable
      * @param text the line as it is in the file, or the cells of a sheet joined by semicolons
      * @param fault the message key of the error that makes the line unreadable, or null
      */

@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A file with a table. The constructor detects its format and finds the headings; then the table can be opened any
- * number of times.
+ * A text file or workbook that contains a table of sales. The constructor detects its format and finds the headings;
+ * then the table can be opened any number of times.
  */
 public final class TableFile {
     private static final char[] SEPARATORS = {';', '\t', ',', '|'};
@@ -27,7 +27,7 @@ public final class TableFile {
     private static final Pattern TOTALS = Pattern.compile(
             "\\b(totaliz|totais|totals|totales|resum|summary|overview|(quantidade|qtde?|n\\w*)\\W+(de|of) (vendas|transac|sales))");
 
-    /** The title of a table of something else, below the sales. */
+    /** Matches the title of an unrelated table below the sales, such as a list of expenses. */
     private static final Pattern OTHER_TABLE_TITLE = Pattern.compile(
             "\\W*(despesas|expenses|gastos|sangrias|devoluc|returns|refunds|estornos|cancel|payouts)\\D*");
 
@@ -36,7 +36,7 @@ public final class TableFile {
     private final Answers answers;
     private final Set<Field> requiredFields;
     private Charset charset;
-    private SheetTable.Book book;
+    private SheetTable.CheckedWorkbook book;
     private String sheet;
     private List<String> sheets = List.of();
     private char separator = ';';
@@ -51,8 +51,8 @@ public final class TableFile {
      * Detects the format of a file.
      *
      * @param requiredFields the columns that the table must have
-     * @param sheet the sheet of a workbook, by name or number; null for the first
-     * @param charset the encoding of text; null to detect it
+     * @param sheet the sheet of a workbook, by name or number, or null for the first sheet
+     * @param charset the encoding of a text file, or null to detect it
      * @param renamed replacement headings by original heading; they determine the roles of their columns
      * @param answers the user's answers about the columns
      * @throws UnusableFile if the file has no table with the required columns
@@ -104,8 +104,8 @@ public final class TableFile {
     }
 
     private void chooseSheet(String name) throws IOException {
-        book = new SheetTable.Book(content);
-        sheets = book.sheets();
+        book = new SheetTable.CheckedWorkbook(content);
+        sheets = book.readSheetNames();
         if (sheets.isEmpty()) {
             throw new UnusableFile("file-empty");
         }
@@ -178,15 +178,15 @@ public final class TableFile {
         if (header == null) {
             return Optional.ofNullable(closest);
         }
-        columns = columns(header.cells());
+        columns = assignColumns(header.cells());
         headerText = header.text();
         headerLine = header.number();
         return Optional.empty();
     }
 
     /**
-     * Returns whether these headings begin the table of single sales, below a block of totals: it has dates, and more
-     * columns.
+     * Returns whether a line is the header of a table of individual sales below a block of totals. Such a header has a
+     * date column, and more columns than the header {@code above} it.
      */
     private boolean isDetailHeader(List<String> cells, List<String> above) {
         return countTextCells(cells) > countTextCells(above)
@@ -201,18 +201,18 @@ public final class TableFile {
                 .count();
     }
 
-    private Columns columns(List<String> header) throws UnusableFile {
+    private Columns assignColumns(List<String> header) throws UnusableFile {
         List<String> labels = new ArrayList<>(answers.oncePer().stream().toList());
         answers.columns().forEach(column -> labels.add(column.label()));
         answers.values().forEach(value -> labels.add(value.column()));
         for (String label : new LinkedHashSet<>(labels)) {
             content.limits().checkTime();
             if (ColumnLabels.find(header, label) < 0) {
-                throw new UnusableFile("file-no-column", Answers.displayText(label), joinHeadings(header))
+                throw new UnusableFile("file-no-column", Answers.toDisplayText(label), joinHeadings(header))
                         .withHeadings(header);
             }
         }
-        Columns found = new Columns(header, withNewNames(header), answers.columns());
+        Columns found = new Columns(header, applyRenames(header), answers.columns());
         if (found.refusal().isPresent() && !found.isAmountUnclear()) {
             throw found.refusal().get();
         }
@@ -227,9 +227,9 @@ public final class TableFile {
      * first ignores the user's answers, except an answer that selects the id column. The second, if it differs, matches
      * release 0.3, where users gave answers by renaming columns in the file or on the import page.
      */
-    public List<Columns> columnsForIds() {
+    public List<Columns> buildColumnsForIds() {
         List<String> header = columns.header();
-        List<String> names = new ArrayList<>(withNewNames(header));
+        List<String> names = new ArrayList<>(applyRenames(header));
         List<Integer> suppliedIds = new Columns(header, names, List.of()).indexes(Field.ID);
         if (!suppliedIds.equals(columns.indexes(Field.ID))) {
             rename(names, Field.ID);
@@ -262,7 +262,7 @@ public final class TableFile {
     }
 
     private boolean hasColumn(Field field, List<String> cells) {
-        return Headings.hasHeading(field, withNewNames(cells)) || isAnswered(field, cells);
+        return Headings.hasHeading(field, applyRenames(cells)) || isAnswered(field, cells);
     }
 
     private boolean isAnswered(Field field, List<String> cells) {
@@ -278,7 +278,7 @@ public final class TableFile {
                 });
     }
 
-    private List<String> withNewNames(List<String> cells) {
+    private List<String> applyRenames(List<String> cells) {
         return cells.stream().map(cell -> renamed.getOrDefault(cell, cell)).toList();
     }
 
@@ -336,12 +336,12 @@ public final class TableFile {
         return headerLine;
     }
 
-    /** Returns the line with the headings of a block of totals above the table; 0 if there is none. */
+    /** Returns the line number of the header of a block of totals above the table, or 0 if there is none. */
     public int summaryLine() {
         return summaryLine;
     }
 
-    /** Returns the encoding if it is a guess, which may be wrong. */
+    /** Returns the name of the encoding if it was guessed and may be wrong, and empty otherwise. */
     public Optional<String> guessedEncoding() {
         return Encodings.WINDOWS_1252.equals(charset)
                 ? Optional.of(charset.displayName(Locale.ROOT))

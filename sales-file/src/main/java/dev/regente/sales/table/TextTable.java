@@ -19,7 +19,10 @@ final class TextTable implements Table {
 
     private static final int MAX_QUOTED_LINES = 50;
 
-    /** Appended to a record as an extra field: the library returns it separately only if all quotes are closed. */
+    /**
+     * A sentinel that is appended to a record as an extra field. The CSV library returns it as a separate field only if
+     * all quotes in the record are closed.
+     */
     private static final String END = "\u0001";
 
     private final Reader in;
@@ -37,8 +40,10 @@ final class TextTable implements Table {
     private boolean truncated;
 
     /**
-     * @param width the number of columns in the headings; 0 until the headings are found
-     * @param header the line with the headings; empty until they are found
+     * Creates a table that reads from {@code in}.
+     *
+     * @param width the number of columns in the header, or 0 if the header has not been found yet
+     * @param header the text of the header line, or an empty string if the header has not been found yet
      */
     TextTable(Reader in, Limits limits, char separator, int width, String header) {
         this.header = header;
@@ -59,7 +64,7 @@ final class TextTable implements Table {
         limits.checkLine(++records);
         String plain = stripByteOrderMark(text);
         String mark = number > 1 && plain.length() < text.length() ? "\uFEFF" : "";
-        text = withoutJoinedHeader(plain);
+        text = stripTrailingHeader(plain);
         if (text.length() > MAX_LINE_LENGTH) {
             return new Line(number, List.of(), text, "line-too-long");
         }
@@ -86,7 +91,7 @@ final class TextTable implements Table {
      * Removes headings from the end of a line. They appear there when files were concatenated and the first had no
      * final line break.
      */
-    private String withoutJoinedHeader(String text) {
+    private String stripTrailingHeader(String text) {
         int joined = header.isEmpty() || !text.endsWith(header) ? 0 : text.length() - header.length();
         return joined == 0 ? text : text.substring(0, joined).replace("\uFEFF", "");
     }
@@ -95,10 +100,10 @@ final class TextTable implements Table {
         List<String> cells = new ArrayList<>(Math.max(width, 4));
         int start = 0;
         for (int end = text.indexOf(separator); end >= 0; end = text.indexOf(separator, start)) {
-            cells.add(clean(text.substring(start, end)));
+            cells.add(trim(text.substring(start, end)));
             start = end + 1;
         }
-        cells.add(clean(text.substring(start)));
+        cells.add(trim(text.substring(start)));
         return cells;
     }
 
@@ -119,7 +124,7 @@ final class TextTable implements Table {
                 return new Line(
                         start,
                         cells.subList(0, cells.size() - 1).stream()
-                                .map(TextTable::clean)
+                                .map(TextTable::trim)
                                 .toList(),
                         record,
                         null);
@@ -132,7 +137,7 @@ final class TextTable implements Table {
             int quote = next.indexOf('"');
             boolean closesQuote = quote > 0 && quote < next.indexOf(separator);
             if (width > 2 && !closesQuote && split(next).size() >= width) {
-                // the next line is complete by itself, so the closing quote is missing
+                // The next line is a complete record by itself, so the closing quote must be missing.
                 return rejectLine(start, first, more, "line-open-quote");
             }
             record += "\n" + next;
@@ -147,7 +152,7 @@ final class TextTable implements Table {
     }
 
     /** Removes surrounding white space, including the non-breaking spaces of web pages and spreadsheets. */
-    static String clean(String cell) {
+    static String trim(String cell) {
         int start = 0;
         int end = cell.length();
         while (start < end && isSpace(cell.charAt(start))) {

@@ -23,7 +23,9 @@ public final class UnusableFile extends IOException {
     private transient List<ImportQuestion> questions = List.of();
 
     /**
-     * @param messageKey the key of the message, {@code problem.KEY} in the view's bundles
+     * Creates an error with a translatable message.
+     *
+     * @param messageKey the key of the message; the client's resource bundles list it as {@code problem.KEY}
      * @param arguments the arguments of the message
      */
     public UnusableFile(String messageKey, String... arguments) {

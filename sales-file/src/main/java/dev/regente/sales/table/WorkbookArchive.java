@@ -20,8 +20,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * The XML parts of a workbook, read in bounded memory and time. It uses the same ZIP and XML parsers as the library
- * that reads the cells, so both see the same content. Not thread-safe.
+ * Reads the XML files ("parts") inside the ZIP archive of an Excel workbook, with limits on memory and time. It uses
+ * the same ZIP and XML parsers as the library that reads the cells, so both see the same content. Not thread-safe.
  */
 final class WorkbookArchive implements Closeable {
     private static final int MAX_DIRECTORY_BYTES = 1 << 20;
@@ -41,13 +41,13 @@ final class WorkbookArchive implements Closeable {
     private long unpacked;
 
     /** Receives each start tag, end tag and text of a part. */
-    interface Events {
+    interface XmlEventHandler {
         void accept(XMLStreamReader xml) throws IOException;
     }
 
     WorkbookArchive(FileContent content) throws IOException {
         limits = content.limits();
-        DirectoryLimit channel = new DirectoryLimit(content.openChannel());
+        DirectoryLimitedChannel channel = new DirectoryLimitedChannel(content.openChannel());
         try {
             zip = ZipFile.builder().setSeekableByteChannel(channel).get();
             for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -60,8 +60,11 @@ final class WorkbookArchive implements Closeable {
         channel.isDirectoryRead = true;
     }
 
-    /** Passes a part to {@code events}; nothing if there is no such part. */
-    void read(String name, Events events) throws IOException {
+    /**
+     * Parses the named XML file of the archive and passes its content to {@code events}. Does nothing if there is no
+     * such file.
+     */
+    void read(String name, XmlEventHandler events) throws IOException {
         String wanted = name.startsWith("/") ? name.substring(1) : name;
         List<ZipArchiveEntry> found = Collections.list(zip.getEntries()).stream()
                 .filter(entry -> entry.getName().equalsIgnoreCase(wanted))
@@ -70,7 +73,7 @@ final class WorkbookArchive implements Closeable {
             if (found.size() > 1 || (entry.getMethod() != ZipEntry.DEFLATED && entry.getMethod() != ZipEntry.STORED)) {
                 throw new UnusableFile("file-workbook");
             }
-            try (SizeLimit in = new SizeLimit(zip.getInputStream(entry))) {
+            try (SizeLimitedStream in = new SizeLimitedStream(zip.getInputStream(entry))) {
                 parse(in, events);
             } catch (XMLStreamException e) {
                 throw new IOException(e);
@@ -78,7 +81,7 @@ final class WorkbookArchive implements Closeable {
         }
     }
 
-    private void parse(SizeLimit in, Events events) throws IOException, XMLStreamException {
+    private void parse(SizeLimitedStream in, XmlEventHandler events) throws IOException, XMLStreamException {
         XMLInputFactory factory = new InputFactoryImpl();
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
@@ -107,11 +110,11 @@ final class WorkbookArchive implements Closeable {
     }
 
     /** Limits the bytes actually decompressed, because the sizes in an archive's directory may be false. */
-    private final class SizeLimit extends InputStream {
+    private final class SizeLimitedStream extends InputStream {
         private final InputStream in;
         private int tokenBytes;
 
-        SizeLimit(InputStream in) {
+        SizeLimitedStream(InputStream in) {
             this.in = in;
         }
 
@@ -142,12 +145,12 @@ final class WorkbookArchive implements Closeable {
      * Limits the size of the archive's directory, which the ZIP parser keeps in memory. The file size is no bound,
      * because many entries can refer to the same bytes.
      */
-    private static final class DirectoryLimit implements SeekableByteChannel {
+    private static final class DirectoryLimitedChannel implements SeekableByteChannel {
         private final SeekableByteChannel channel;
         private boolean isDirectoryRead;
         private long bytes;
 
-        DirectoryLimit(SeekableByteChannel channel) {
+        DirectoryLimitedChannel(SeekableByteChannel channel) {
             this.channel = channel;
         }
 

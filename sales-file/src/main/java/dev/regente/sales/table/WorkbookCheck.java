@@ -8,11 +8,12 @@ import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamReader;
 
 /**
- * Checks the parts of a workbook before the library reads them. The library trusts every number in a workbook: a cell
- * in column ZZZZZZ, or one that names shared string two billion, makes it fill the heap. Not thread-safe.
+ * Checks the XML files ("parts") of an Excel workbook before the Excel library reads them. The library trusts every
+ * number in a workbook: a cell in column ZZZZZZ, or one that names shared string two billion, makes it fill the heap.
+ * Not thread-safe.
  */
 final class WorkbookCheck {
-    /** The limits of Excel itself. */
+    /** This limit and the next are the limits of Excel itself. */
     private static final int MAX_CELLS_IN_ROW = 16_384;
 
     private static final int MAX_TEXT = 32_767;
@@ -24,7 +25,7 @@ final class WorkbookCheck {
     /** The maximum number of characters in the values and formulas of one row. */
     private static final int MAX_ROW_TEXT = 500_000;
 
-    /** Array formulas are limited because the library compares each cell with all of those above it. */
+    /** Array formulas are limited because the library compares each cell with all array formulas above it. */
     private static final int MAX_ARRAY_FORMULAS = 20_000;
 
     /** The estimated memory overhead of one shared string, excluding its characters. */
@@ -56,41 +57,44 @@ final class WorkbookCheck {
     WorkbookCheck(FileContent content) throws IOException {
         this.content = content;
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
-            archive.read("[Content_Types].xml", this::findPart);
+            archive.read("[Content_Types].xml", this::recordPart);
             String workbook = partsByKind.computeIfAbsent("workbook", any -> "/xl/workbook.xml");
             for (Map.Entry<String, String> part : partsByKind.entrySet()) {
-                archive.read(part.getValue(), part.getKey().equals("strings") ? this::countString : this::countName);
+                archive.read(
+                        part.getValue(),
+                        part.getKey().equals("strings") ? this::countSharedString : this::countFormatOrSheet);
             }
             int name = workbook.lastIndexOf('/') + 1;
             String folder = workbook.substring(0, name);
-            // for any other name, the library would look for the sheets elsewhere
+            // Reject unusual paths, because the library would then read the sheets from other parts than those checked
+            // here.
             if (!workbook.matches("[\\w/.-]*/[\\w.-]+") || folder.contains("_rel")) {
                 throw new UnusableFile("file-workbook");
             }
-            archive.read(folder + "_rels/" + workbook.substring(name) + ".rels", xml -> findSheet(xml, folder));
+            archive.read(folder + "_rels/" + workbook.substring(name) + ".rels", xml -> recordSheet(xml, folder));
         }
     }
 
-    private void findPart(XMLStreamReader xml) throws UnusableFile {
-        String kind = isStart(xml, "Override") ? KINDS.get(attribute(xml, "ContentType")) : null;
+    private void recordPart(XMLStreamReader xml) throws UnusableFile {
+        String kind = isStart(xml, "Override") ? KINDS.get(readAttribute(xml, "ContentType")) : null;
         if (kind != null) {
-            String name = attribute(xml, "PartName");
+            String name = readAttribute(xml, "PartName");
             if (!partsByKind.computeIfAbsent(kind, any -> name).equals(name)) {
                 throw new UnusableFile("file-workbook");
             }
         }
     }
 
-    private void findSheet(XMLStreamReader xml, String folder) throws UnusableFile {
+    private void recordSheet(XMLStreamReader xml, String folder) throws UnusableFile {
         if (isStart(xml, "Relationship")) {
-            String id = attribute(xml, "Id");
-            String target = attribute(xml, "Target");
+            String id = readAttribute(xml, "Id");
+            String target = readAttribute(xml, "Target");
             reserveMemory(KEPT_ENTRY_BYTES, id.length() + folder.length() + target.length());
             partsById.put(id, target.startsWith("/") ? target : folder + target);
         }
     }
 
-    private void countString(XMLStreamReader xml) throws UnusableFile {
+    private void countSharedString(XMLStreamReader xml) throws UnusableFile {
         if (isStart(xml, "si")) {
             strings++;
             reserveMemory(KEPT_TEXT_BYTES, 0);
@@ -104,7 +108,7 @@ final class WorkbookCheck {
     }
 
     /** Counts cell formats and sheet names against the limits. */
-    private void countName(XMLStreamReader xml) throws UnusableFile {
+    private void countFormatOrSheet(XMLStreamReader xml) throws UnusableFile {
         if (isStart(xml, "sheet") || isStart(xml, "xf") || isStart(xml, "numFmt")) {
             sheets += isStart(xml, "sheet") ? 1 : 0;
             Limits.check("sheets", sheets, MAX_SHEETS);
@@ -128,7 +132,7 @@ final class WorkbookCheck {
             throw new UnusableFile("file-workbook");
         }
         try (WorkbookArchive archive = new WorkbookArchive(content)) {
-            archive.read(partsById.get(id), new Sheet());
+            archive.read(partsById.get(id), new SheetValidator());
         }
     }
 
@@ -136,7 +140,7 @@ final class WorkbookCheck {
      * Validates the rows of a sheet. Elements must be nested correctly, so that this check and the library agree on
      * where each row ends.
      */
-    private final class Sheet implements WorkbookArchive.Events {
+    private final class SheetValidator implements WorkbookArchive.XmlEventHandler {
         private final StringBuilder value = new StringBuilder();
         private boolean inRow;
         /** The type of the current cell; null outside of one. */
@@ -155,9 +159,9 @@ final class WorkbookCheck {
         @Override
         public void accept(XMLStreamReader xml) throws UnusableFile {
             if (xml.isStartElement()) {
-                start(xml, xml.getLocalName());
+                onStartElement(xml, xml.getLocalName());
             } else if (xml.isEndElement()) {
-                end(xml.getLocalName());
+                onEndElement(xml.getLocalName());
             } else if (isText(xml) && child != null) {
                 childText += xml.getTextLength();
                 rowText += xml.getTextLength();
@@ -170,7 +174,7 @@ final class WorkbookCheck {
             Limits.check("row", rowText, MAX_ROW_TEXT);
         }
 
-        private void start(XMLStreamReader xml, String name) throws UnusableFile {
+        private void onStartElement(XMLStreamReader xml, String name) throws UnusableFile {
             boolean isChild = name.equals("v") || name.equals("f") || name.equals("is");
             if ((name.equals("row") && inRow)
                     || (name.equals("c") && (type != null || !inRow))
@@ -190,24 +194,24 @@ final class WorkbookCheck {
                 rowText = 0;
             } else if (name.equals("c")) {
                 Limits.check("columns", ++cells, MAX_CELLS_IN_ROW);
-                if (!CELL_ADDRESS.matcher(attribute(xml, "r")).matches()) {
+                if (!CELL_ADDRESS.matcher(readAttribute(xml, "r")).matches()) {
                     Limits.check("columns", Long.MAX_VALUE, MAX_CELLS_IN_ROW);
                 }
-                type = attribute(xml, "t");
+                type = readAttribute(xml, "t");
             }
         }
 
         /** Counts a formula against the limits, and returns whether other cells use it. */
         private boolean startFormula(XMLStreamReader xml) throws UnusableFile {
-            String kind = attribute(xml, "t");
+            String kind = readAttribute(xml, "t");
             arrayFormulas += kind.equals("array") ? 1 : 0;
             Limits.check("formulas", arrayFormulas, MAX_ARRAY_FORMULAS);
-            // each cell that shares a formula gets a copy
+            // The library gives each cell that shares a formula its own copy of the formula.
             rowText += kind.equals("shared") ? longestFormula : 0;
             return xml.getAttributeValue(null, "ref") != null;
         }
 
-        private void end(String name) throws UnusableFile {
+        private void onEndElement(String name) throws UnusableFile {
             if (type == null) {
                 inRow &= !name.equals("row");
             } else if (depthInCell == 0) {
@@ -236,7 +240,7 @@ final class WorkbookCheck {
                 || event == XMLStreamConstants.SPACE;
     }
 
-    private static String attribute(XMLStreamReader xml, String name) throws UnusableFile {
+    private static String readAttribute(XMLStreamReader xml, String name) throws UnusableFile {
         String value = xml.getAttributeValue(null, name);
         Limits.check("name", value == null ? 0 : value.length(), MAX_NAME);
         return value == null ? "" : value;

@@ -94,7 +94,7 @@ class ExportsTest {
         String text = "Data;Pago em;Tipo;Valor/2026-03-05;2026-03-05;Venda;100,00/2026-03-06;2026-03-06;Bônus;5,00";
         SalesFile sales = Upload.check(file(text), List.of(answer)).file();
 
-        assertThat(sales.answersWithoutEffect(Answers.NONE.and(List.of(answer))))
+        assertThat(sales.findAnswersWithoutEffect(Answers.NONE.and(List.of(answer))))
                 .hasSize(isNamed ? 1 : 0);
     }
 

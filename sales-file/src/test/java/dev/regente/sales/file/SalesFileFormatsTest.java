@@ -43,18 +43,18 @@ class SalesFileFormatsTest {
         private final List<String> texts = new ArrayList<>();
 
         @Override
-        public void sale(SaleRow row) {
+        public void onSale(SaleRow row) {
             sales.add(row.date() + " " + row.store() + " " + row.seller() + " " + row.amount());
             texts.add(row.product() + "|" + row.note());
         }
 
         @Override
-        public void bad(BadLine line) {
+        public void onInvalidLine(BadLine line) {
             bad.add(line);
         }
 
         @Override
-        public void note(String word, Object... arguments) {
+        public void onNote(String word, Object... arguments) {
             notes.add(word);
         }
     }

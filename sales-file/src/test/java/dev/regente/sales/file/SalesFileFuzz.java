@@ -90,7 +90,8 @@ class SalesFileFuzz {
     @FuzzTest(maxDuration = "2m")
     void amount(byte[] cell) {
         String text = text(cell);
-        for (Money.Decimals decimals : List.of(Money.decimals(text), Money.Decimals.COMMA, Money.Decimals.POINT)) {
+        for (Money.Decimals decimals :
+                List.of(Money.detectDecimalSeparator(text), Money.Decimals.COMMA, Money.Decimals.POINT)) {
             Money.parse(text, decimals).ifPresent(amount -> {
                 assertThat(amount.abs()).isLessThan(new BigDecimal("100000000"));
                 assertThat(Money.parse(amount.toPlainString(), Money.Decimals.UNKNOWN))
@@ -102,9 +103,10 @@ class SalesFileFuzz {
     @MethodSource("cells")
     @FuzzTest(maxDuration = "2m")
     void date(byte[] cell) {
-        ParsedDate.parseCell(ParsedDate.inUtc(text(cell)), false, ZoneOffset.ofHours(-3))
+        ParsedDate.parseCell(ParsedDate.appendUtcIfUnzoned(text(cell)), false, ZoneOffset.ofHours(-3))
                 .ifPresent(days -> {
-                    assertThat(days.in(ParsedDate.Order.DAY_FIRST).or(() -> days.in(ParsedDate.Order.MONTH_FIRST)))
+                    assertThat(days.resolve(ParsedDate.Order.DAY_FIRST)
+                                    .or(() -> days.resolve(ParsedDate.Order.MONTH_FIRST)))
                             .hasValueSatisfying(day -> assertThat(day.getYear()).isBetween(1899, 2200));
                 });
     }

@@ -96,7 +96,7 @@ class SalesFileProperties {
                 .format(day);
 
         assertThat(ParsedDate.parseCell(written, false, ZoneOffset.UTC)
-                        .flatMap(read -> read.in(ParsedDate.Order.DAY_FIRST)))
+                        .flatMap(read -> read.resolve(ParsedDate.Order.DAY_FIRST)))
                 .as(written)
                 .contains(day);
     }

@@ -22,17 +22,17 @@ record WholeFile(String header, List<SaleRow> rows, List<BadLine> bad) {
         WholeFile found = new WholeFile(null, new ArrayList<>(), new ArrayList<>());
         SaleVisitor<RuntimeException> visitor = new SaleVisitor<>() {
             @Override
-            public void sale(SaleRow row) {
+            public void onSale(SaleRow row) {
                 found.rows.add(row);
             }
 
             @Override
-            public void bad(BadLine line) {
+            public void onInvalidLine(BadLine line) {
                 found.bad.add(line);
             }
 
             @Override
-            public void note(String word, Object... arguments) {
+            public void onNote(String word, Object... arguments) {
                 // not needed here
             }
         };

@@ -18,7 +18,10 @@ import picocli.CommandLine.Spec;
 public final class AccountCommands {
     private AccountCommands() {}
 
-    /** Reads a password, which is typed without being shown, or piped; it is never an argument. */
+    /**
+     * Reads a password from a hidden prompt or from standard input. A password is never passed as a command-line
+     * argument, where other users could see it.
+     */
     static final class PasswordOption {
         @Spec(Spec.Target.MIXEE)
         private CommandSpec command;
@@ -26,9 +29,14 @@ public final class AccountCommands {
         @Option(names = "--password-stdin", description = "Read each password as one line from standard input.")
         private boolean fromInput;
 
-        /** @throws CommandLine.ParameterException if there is no password */
+        /**
+         * Reads one password.
+         *
+         * @throws CommandLine.ParameterException if the input is empty
+         */
         String read(SalesOptions options, String promptKey) {
-            Terminal terminal = options.passwordTerminal(command.commandLine().getOut(), fromInput);
+            Terminal terminal =
+                    options.openPasswordTerminal(command.commandLine().getOut(), fromInput);
             Optional<String> typed = fromInput
                     ? terminal.ask("")
                     : terminal.askSecret(options.texts().text(promptKey));
@@ -57,7 +65,7 @@ public final class AccountCommands {
         @Option(names = "--birth-year", required = true, paramLabel = "YEAR", description = "Year of birth.")
         private int birthYear;
 
-        private String createdMessage(SalesAction action, JsonNode answer) {
+        private String formatCreatedMessage(SalesAction action, JsonNode answer) {
             return action.texts()
                     .text("user.done", SafeText.of(answer.path("name").asText(name)));
         }
@@ -77,22 +85,22 @@ public final class AccountCommands {
             SalesClient client = options().newClient();
             Session session = client.login(user.cpf, password.read(options(), "prompt.password"));
             options().openSessionFile().write(session, client.nodes());
-            String role = texts().text(session.manager() ? "role.manager" : "role.seller");
+            String role = texts().text(session.isManager() ? "role.manager" : "role.seller");
             print(
-                    object().put("name", session.name()).put("role", session.role()),
+                    newJsonObject().put("name", session.name()).put("role", session.role()),
                     texts().text("login.done", session.name(), role));
         }
     }
 
-    /** Deletes the saved session, and ends it at the server if one can be reached. */
+    /** Deletes the saved session, and ends the session on the server if a server can be reached. */
     @Command(name = "logout", description = "Log out and delete the saved session.")
     public static final class Logout extends SalesAction {
         @Override
         protected void run() throws SalesException {
-            SalesClient client = options().loggedInClient();
+            SalesClient client = options().createLoggedInClient();
             options().openSessionFile().delete();
             client.logOut();
-            print(object().put("loggedOut", true), texts().text("logout.done"));
+            print(newJsonObject().put("loggedOut", true), texts().text("logout.done"));
         }
     }
 
@@ -107,7 +115,7 @@ public final class AccountCommands {
 
         @Override
         protected void run() throws SalesException {
-            SalesClient client = options().loggedInClient();
+            SalesClient client = options().createLoggedInClient();
             String current = password.read(options(), "prompt.password");
             print(
                     client.changePassword(current, password.read(options(), "prompt.password.new")),
@@ -115,7 +123,7 @@ public final class AccountCommands {
         }
     }
 
-    /** Creates the user's own account as a seller; needs no login. */
+    /** Creates the user's own account as a seller. This command needs no login. */
     @Command(
             name = "register",
             header = "Open your own account as a seller.",
@@ -131,7 +139,7 @@ public final class AccountCommands {
         protected void run() throws SalesException {
             String typed = password.read(options(), "prompt.password");
             JsonNode answer = options().newClient().signUp(account.cpf, account.name, account.birthYear, typed);
-            print(answer, account.createdMessage(this, answer));
+            print(answer, account.formatCreatedMessage(this, answer));
         }
     }
 
@@ -156,10 +164,10 @@ public final class AccountCommands {
 
         @Override
         protected void run() throws SalesException {
-            SalesClient client = options().loggedInClient();
+            SalesClient client = options().createLoggedInClient();
             String typed = password.read(options(), "prompt.password");
             JsonNode answer = client.addUser(account.cpf, account.name, account.birthYear, typed, role);
-            print(answer, account.createdMessage(this, answer));
+            print(answer, account.formatCreatedMessage(this, answer));
         }
     }
 
@@ -174,7 +182,7 @@ public final class AccountCommands {
 
         @Override
         protected void run() throws SalesException {
-            JsonNode answer = options().loggedInClient().closeUser(user.cpf);
+            JsonNode answer = options().createLoggedInClient().closeUser(user.cpf);
             print(
                     answer,
                     texts().text("close.done", SafeText.of(answer.path("name").asText(user.cpf))));
@@ -198,7 +206,7 @@ public final class AccountCommands {
 
         @Override
         protected void run() throws SalesException {
-            SalesClient client = options().loggedInClient();
+            SalesClient client = options().createLoggedInClient();
             print(
                     client.resetPassword(user.cpf, password.read(options(), "prompt.password.new")),
                     texts().text("password.done"));

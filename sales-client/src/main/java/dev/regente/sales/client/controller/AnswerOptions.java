@@ -57,18 +57,20 @@ final class AnswerOptions {
 
     @Option(
             names = "--save-layout",
-            description = "Keep the answers for all files with these headings; also with --dry-run.")
+            description =
+                    "Save these options for later imports of files with the same headings. Also works with --dry-run.")
     boolean savesLayout;
 
-    @Option(names = "--forget-layout", description = "Delete the saved answers for files with these headings.")
+    @Option(names = "--forget-layout", description = "Delete the options saved for files with the same headings.")
     boolean forgetsLayout;
 
     /**
-     * Returns the answers that the options give.
+     * Converts the options to {@link Answers}.
      *
-     * @throws IllegalArgumentException with a message for the user
+     * @throws IllegalArgumentException if the options are invalid or contradict each other; its message is meant for
+     *     the user
      */
-    Answers answers() {
+    Answers toAnswers() {
         if (eachLine && oncePer != null) {
             throw new IllegalArgumentException("--once-per and --each-line contradict each other: give one");
         }

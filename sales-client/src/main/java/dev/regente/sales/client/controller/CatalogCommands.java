@@ -12,12 +12,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The commands for chains, stores and sellers, whose ids other commands need. */
+/** The commands that list chains, stores and sellers with their ids, and that create chains and stores. */
 public final class CatalogCommands {
     private CatalogCommands() {}
 
     /** A command that prints chains, stores or sellers with their ids. */
-    private abstract static class Listing extends SalesAction {
+    private abstract static class ListCommand extends SalesAction {
         final void print(List<Place> places, String emptyKey) {
             ArrayNode result = JsonNodeFactory.instance.arrayNode();
             places.forEach(place -> result.addObject().put("id", place.id()).put("name", place.name()));
@@ -29,38 +29,42 @@ public final class CatalogCommands {
     }
 
     @Command(name = "stores", description = "List the stores.")
-    public static final class Stores extends Listing {
+    public static final class Stores extends ListCommand {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().stores(), "menu.none.store");
+            print(options().createLoggedInClient().stores(), "menu.none.store");
         }
     }
 
     @Command(name = "chains", description = "List the chains.")
-    public static final class Chains extends Listing {
+    public static final class Chains extends ListCommand {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().chains(), "menu.none.chain");
+            print(options().createLoggedInClient().fetchChains(), "menu.none.chain");
         }
     }
 
     @Command(name = "sellers", description = "List the sellers (managers only).")
-    public static final class Sellers extends Listing {
+    public static final class Sellers extends ListCommand {
         @Override
         protected void run() throws SalesException {
-            print(options().loggedInClient().sellers(), "menu.none.seller");
+            print(options().createLoggedInClient().sellers(), "menu.none.seller");
         }
     }
 
     /** The options for a new chain or store. Repeating a command with the same id creates nothing new. */
     static final class EntryOptions {
-        @Option(names = "--id", required = true, paramLabel = "ID", description = "Letters, digits and hyphens.")
+        @Option(
+                names = "--id",
+                required = true,
+                paramLabel = "ID",
+                description = "The id: letters, digits and hyphens.")
         private String id;
 
         @Option(names = "--name", required = true, paramLabel = "NAME", description = "The display name.")
         private String name;
 
-        private String createdMessage(SalesAction action, String key, JsonNode answer) {
+        private String formatCreatedMessage(SalesAction action, String key, JsonNode answer) {
             return action.texts().text(key, SafeText.of(answer.path("name").asText(name)), id);
         }
     }
@@ -72,8 +76,8 @@ public final class CatalogCommands {
 
         @Override
         protected void run() throws SalesException {
-            JsonNode answer = options().loggedInClient().addChain(chain.id, chain.name);
-            print(answer, chain.createdMessage(this, "catalog.chain.done", answer));
+            JsonNode answer = options().createLoggedInClient().addChain(chain.id, chain.name);
+            print(answer, chain.formatCreatedMessage(this, "catalog.chain.done", answer));
         }
     }
 
@@ -94,13 +98,13 @@ public final class CatalogCommands {
                 names = "--chain",
                 required = true,
                 paramLabel = "ID",
-                description = "Its chain, as listed by 'chains'.")
+                description = "The store's chain, as listed by 'chains'.")
         private String chain;
 
         @Override
         protected void run() throws SalesException {
-            JsonNode answer = options().loggedInClient().addStore(store.id, store.name, cnpj, chain);
-            print(answer, store.createdMessage(this, "catalog.store.done", answer));
+            JsonNode answer = options().createLoggedInClient().addStore(store.id, store.name, cnpj, chain);
+            print(answer, store.formatCreatedMessage(this, "catalog.store.done", answer));
         }
     }
 }

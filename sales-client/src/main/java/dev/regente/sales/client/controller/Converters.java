@@ -11,7 +11,8 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Converts the values of options. An invalid date, CPF or CNPJ is passed on as typed: the server says what is wrong.
+ * Converts the values of options. An invalid date, CPF or CNPJ is passed on unchanged, so that the server can reject it
+ * with a specific message.
  */
 final class Converters {
     private Converters() {}

@@ -22,10 +22,10 @@ final class Dialog {
         this.texts = texts;
     }
 
-    /** Thrown at the end of input; leaves all menus. */
+    /** Thrown at the end of the input, to leave all menus. */
     static class EndOfInput extends Exception {}
 
-    /** Thrown for an empty line; returns from a question to its menu. */
+    /** Thrown when the user enters an empty line, to return from a question to its menu. */
     static final class BackToMenu extends EndOfInput {}
 
     Texts texts() {
@@ -41,8 +41,8 @@ final class Dialog {
     }
 
     /**
-     * Shows the failure of an operation that changes data. Throws it again if the session has ended, which the menu
-     * handles.
+     * Shows the failure of an operation that changes data. If the session has ended, it rethrows the exception instead,
+     * so that the menu can ask for a new login.
      */
     void showFailure(SalesException e) throws SalesException {
         if (e.kind() == SalesException.Kind.SESSION_ENDED) {
@@ -61,7 +61,7 @@ final class Dialog {
         return requireText(terminal.askSecret(texts.text(promptKey)));
     }
 
-    /** Asks twice for a new password, because it is not shown. */
+    /** Asks twice for a new password, because the user cannot see typing errors in hidden input. */
     String askNewPassword() throws EndOfInput {
         while (true) {
             String first = askPassword("prompt.password.new");
@@ -72,7 +72,7 @@ final class Dialog {
         }
     }
 
-    /** Asks for a CPF and returns its eleven digits. */
+    /** Asks for a CPF (Brazilian taxpayer number) and returns its eleven digits. */
     String askCpf(String promptKey) throws EndOfInput {
         return ask(
                 typed -> Optional.of(typed.replaceAll("[\\s.-]", "")).filter(digits -> digits.matches("\\d{11}")),
@@ -115,7 +115,7 @@ final class Dialog {
     /**
      * Asks whether to leave the menu. If the user types a number instead, it is kept as the choice for the next menu.
      */
-    boolean askLeave() throws EndOfInput {
+    boolean confirmLeave() throws EndOfInput {
         String typed = readConfirmation("\\d{1,6}", "prompt.leave");
         typedAhead = typed.matches("\\d+") ? typed : null;
         return typedAhead == null && isYes(typed);
@@ -141,7 +141,7 @@ final class Dialog {
         }
     }
 
-    /** Shows a numbered menu and returns the chosen entry; empty if the user types 0. */
+    /** Shows a numbered menu and returns the chosen entry, or empty if the user types 0. */
     Optional<Place> choose(String titleKey, List<Place> places) throws EndOfInput {
         showMessage(titleKey);
         for (int i = 0; i < places.size(); i++) {
@@ -159,7 +159,7 @@ final class Dialog {
         }
     }
 
-    /** Asks for the role of a new account; returns empty for 0. */
+    /** Asks for the role of a new account. Returns empty if the user types 0 to cancel. */
     Optional<Place> chooseRole() throws EndOfInput {
         return choose(
                 "prompt.role",

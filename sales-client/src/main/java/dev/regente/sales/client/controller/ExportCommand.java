@@ -30,8 +30,8 @@ public final class ExportCommand extends SalesAction {
     @Mixin
     private QueryCommands.Filter filter;
 
-    /** The program that will read the file. */
-    enum Reader {
+    /** The kind of program that will read the file. */
+    enum Audience {
         PROGRAMS,
         SPREADSHEET;
 
@@ -45,21 +45,23 @@ public final class ExportCommand extends SalesAction {
             names = "--for",
             paramLabel = "programs|spreadsheet",
             description = "For a spreadsheet: semicolons and decimal commas. Otherwise commas and decimal points.")
-    private Reader reader = Reader.PROGRAMS;
+    private Audience reader = Audience.PROGRAMS;
 
     @Parameters(paramLabel = "FILE", description = "The file to write.")
     private Path file;
 
     @Override
     protected void run() throws SalesException {
-        SalesClient client = options().loggedInClient();
+        SalesClient client = options().createLoggedInClient();
         long written;
         try {
             written = write(client);
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         }
-        print(object().put("sales", written).put("file", file.toString()), texts().text("export.done", written, file));
+        print(
+                newJsonObject().put("sales", written).put("file", file.toString()),
+                texts().text("export.done", written, file));
     }
 
     /**
@@ -68,7 +70,7 @@ public final class ExportCommand extends SalesAction {
      */
     private long write(SalesClient client) throws IOException, SalesException {
         if (Files.exists(file) && !Files.isRegularFile(file)) {
-            // the target is a pipe or a terminal, which cannot be replaced by a file
+            // The target is a pipe or a terminal, which cannot be replaced by a file.
             Path whole = Files.createTempFile("sales", "");
             try {
                 long written = write(client, whole);
@@ -103,8 +105,8 @@ public final class ExportCommand extends SalesAction {
      */
     private long write(SalesClient client, Path to, boolean withOptional) throws IOException, SalesException {
         long written = 0;
-        try (ExportFile out = ExportFile.open(to, form(), withOptional, texts())) {
-            SalesQuery query = filter.query(PAGE, null);
+        try (ExportFile out = ExportFile.open(to, chooseFormat(), withOptional, texts())) {
+            SalesQuery query = filter.toQuery(PAGE, null);
             while (query != null) {
                 JsonNode page = client.sales(query);
                 for (JsonNode sale : page.path("sales")) {
@@ -120,10 +122,10 @@ public final class ExportCommand extends SalesAction {
         return written;
     }
 
-    private ExportFile.Form form() {
+    private ExportFile.Form chooseFormat() {
         if (file.toString().toLowerCase(Locale.ROOT).endsWith(".xlsx")) {
             return ExportFile.Form.WORKBOOK;
         }
-        return reader == Reader.SPREADSHEET ? ExportFile.Form.SPREADSHEET : ExportFile.Form.PROGRAMS;
+        return reader == Audience.SPREADSHEET ? ExportFile.Form.SPREADSHEET : ExportFile.Form.PROGRAMS;
     }
 }

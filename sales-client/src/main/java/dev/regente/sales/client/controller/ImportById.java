@@ -36,11 +36,11 @@ final class ImportById {
     /**
      * Validates the file, then records its missing sales and prints the result.
      *
-     * @param skipBad whether to succeed although some lines differ
+     * @param skipBad whether to succeed even if some lines conflict with recorded sales or are rejected
      */
     void run(boolean dryRun, boolean skipBad) throws SalesException {
         String name = SafeText.of(String.valueOf(file.getFileName()));
-        merge = new Merge(command.options().loggedInClient(), name, dryRun, this::reportDifference);
+        merge = new Merge(command.options().createLoggedInClient(), name, dryRun, this::reportDifference);
         try {
             checkFormat();
             mergeAll();
@@ -60,12 +60,12 @@ final class ImportById {
             SalesAction.printLine(command.err(), counts);
             throw SalesException.notDone(SalesException.Kind.LINES_DIFFER, String.valueOf(differenceCount));
         }
-        ObjectNode result = SalesAction.object();
+        ObjectNode result = SalesAction.newJsonObject();
         addDetails(result);
         command.print(result, counts);
     }
 
-    /** Validates the whole file first, so that nothing is recorded from a damaged one. */
+    /** Validates the whole file first, so that nothing is recorded from a damaged file. */
     private void checkFormat() throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IOException(command.texts().text("merge.no-file"));
@@ -97,11 +97,11 @@ final class ImportById {
         if (differenceCount++ < MAX_IN_JSON) {
             differences.add(line);
         }
-        String why = line.value() + ": " + SafeText.of(command.texts().problem(line.reason(), line.detail()));
+        String why = line.value() + ": " + SafeText.of(command.texts().translateProblem(line.reason(), line.detail()));
         SalesAction.printLine(command.err(), command.texts().text("import.line", line.line(), why));
     }
 
-    /** Adds the counts and the lines that differ, under the names that other imports use. */
+    /** Adds the counts and the conflicting lines to a JSON result, with the same field names as an ordinary import. */
     void addDetails(ObjectNode result) {
         result.put("recorded", merge == null ? 0 : merge.recorded());
         result.put("repeated", merge == null ? 0 : merge.present());

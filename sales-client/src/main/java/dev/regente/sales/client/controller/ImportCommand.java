@@ -67,7 +67,7 @@ public final class ImportCommand extends SalesAction.Change {
     @ArgGroup
     private DuplicateOptions repeated = new DuplicateOptions();
 
-    /** The options for a file with sales that the servers have already. */
+    /** The options for a file with sales that the servers have already recorded. */
     static final class DuplicateOptions {
         @Option(
                 names = "--again",
@@ -95,7 +95,7 @@ public final class ImportCommand extends SalesAction.Change {
         @Option(names = "--month-first", description = "02/11/2026 is the eleventh of February.")
         private boolean monthFirst;
 
-        List<String> answers() {
+        List<String> toAnswers() {
             return dayFirst ? List.of("day-first") : monthFirst ? List.of("month-first") : List.of();
         }
     }
@@ -109,7 +109,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The encoding of text, such as IBM850; otherwise detected.")
+            description = "The encoding of a CSV file, such as IBM850 (default: detected).")
     private Charset encoding;
 
     @Option(names = "--store", paramLabel = "ID", description = "The store for lines that do not name one.")
@@ -144,7 +144,7 @@ public final class ImportCommand extends SalesAction.Change {
 
     @Override
     protected void run() throws SalesException {
-        Answers given = givenAnswers();
+        Answers given = parseAnswerOptions();
         if (repeated.byId) {
             boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout || answerOptions.forgetsLayout;
             if (answered
@@ -160,13 +160,13 @@ public final class ImportCommand extends SalesAction.Change {
             byId.run(dryRun, skipBad);
             return;
         }
-        SalesClient client = options().loggedInClient();
-        Catalog catalog = Catalog.of(client.stores(), client.session().manager() ? client.sellers() : List.of());
-        SalesFile sales = check(
+        SalesClient client = options().createLoggedInClient();
+        Catalog catalog = Catalog.of(client.stores(), client.session().isManager() ? client.sellers() : List.of());
+        SalesFile sales = checkFile(
                 client,
                 catalog,
                 new ImportLayout(this)
-                        .addSaved(
+                        .applySavedLayout(
                                 file,
                                 new ImportOptions(sheet, encoding, null, store, seller).with(given),
                                 catalog,
@@ -189,12 +189,12 @@ public final class ImportCommand extends SalesAction.Change {
             printLine(err(), texts().text("import.plain"));
         }
         int leftOut = summary.badCount() + summary.voidedCount() + summary.skippedCount() + importer.rejectedCount();
-        print(result(), texts().text("import.done", importer.recorded(), importer.repeated(), leftOut));
+        print(buildJsonResult(), texts().text("import.done", importer.recorded(), importer.repeated(), leftOut));
     }
 
-    private Answers givenAnswers() {
+    private Answers parseAnswerOptions() {
         try {
-            return answerOptions.answers().and(order.answers());
+            return answerOptions.toAnswers().and(order.toAnswers());
         } catch (IllegalArgumentException e) {
             throw usageError(e.getMessage());
         }
@@ -202,7 +202,8 @@ public final class ImportCommand extends SalesAction.Change {
 
     private void showQuestions(List<ImportQuestion> found) {
         questions = found;
-        found.forEach(question -> new QuestionView(texts()).question(question).forEach(line -> printLine(err(), line)));
+        found.forEach(
+                question -> new QuestionView(texts()).formatQuestion(question).forEach(line -> printLine(err(), line)));
     }
 
     private boolean hasBadLines() {
@@ -210,7 +211,7 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /** Checks the file and compares it with the recorded sales. Asks the user about anything that remains ambiguous. */
-    private SalesFile check(SalesClient client, Catalog catalog, ImportOptions given) throws SalesException {
+    private SalesFile checkFile(SalesClient client, Catalog catalog, ImportOptions given) throws SalesException {
         BigDecimal expected = expectedTotal == null
                 ? null
                 : Money.parse(expectedTotal, Money.Decimals.UNKNOWN)
@@ -218,15 +219,15 @@ public final class ImportCommand extends SalesAction.Change {
                                 "--expect-total must be an amount like 1234.50, not " + SafeText.of(expectedTotal)));
         ImportOptions options = given;
         while (true) {
-            ProgressBar bar = progressBar(0);
+            ProgressBar bar = createProgressBar(0);
             try {
                 SalesFile sales = SalesFile.open(file, options, catalog);
                 LocalDate today = LocalDate.now(ZoneId.systemDefault());
                 summary = sales.check(
-                        () -> new FileSummary(today, client.session().manager(), bar::advance));
+                        () -> new FileSummary(today, client.session().isManager(), bar::advance));
                 sales.requireAnswers();
-                for (String answer : sales.answersWithoutEffect(givenAnswers())) {
-                    summary.note("no-effect", SafeText.of(QuestionView.option(answer)));
+                for (String answer : sales.findAnswersWithoutEffect(parseAnswerOptions())) {
+                    summary.onNote("no-effect", SafeText.of(QuestionView.formatAsOption(answer)));
                 }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
@@ -239,7 +240,7 @@ public final class ImportCommand extends SalesAction.Change {
                 return sales;
             } catch (UnusableFile e) {
                 bar.finish();
-                options = resolve(e, options, catalog);
+                options = resolveFileProblem(e, options, catalog);
             } catch (IOException e) {
                 throw SalesException.unusableFile(file, e);
             } finally {
@@ -249,14 +250,17 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /**
-     * Returns the options with which to read the file again, if the command line or the user resolves the problem.
-     * Otherwise throws.
+     * Returns the options with which to read the file again, if a command-line option or an answer of the user resolves
+     * the problem.
+     *
+     * @throws SalesException if the problem remains unresolved
      */
-    private ImportOptions resolve(UnusableFile e, ImportOptions options, Catalog catalog) throws SalesException {
+    private ImportOptions resolveFileProblem(UnusableFile e, ImportOptions options, Catalog catalog)
+            throws SalesException {
         Object[] values = e.arguments().toArray();
         switch (e.reason()) {
             case SalesFile.DAYS_UNCLEAR -> {
-                Optional<Boolean> dayFirst = ask("import.ask-days", values);
+                Optional<Boolean> dayFirst = askYesOrNo("import.ask-days", values);
                 if (dayFirst.isPresent()) {
                     return options.with(options.answers().and(List.of(dayFirst.get() ? "day-first" : "month-first")));
                 }
@@ -264,12 +268,12 @@ public final class ImportCommand extends SalesAction.Change {
             case SalesFile.IDS_REPEATED -> {
                 if (repeated.again
                         || repeated.all
-                        || ask("import.ask-ids", values).orElse(false)) {
+                        || askYesOrNo("import.ask-ids", values).orElse(false)) {
                     return options.ignoring(e.arguments().get(0));
                 }
             }
             case SalesFile.IDS_USED -> {
-                repeated.all |= ask("import.ask-ids", values).orElse(false);
+                repeated.all |= askYesOrNo("import.ask-ids", values).orElse(false);
                 if (repeated.all) {
                     return options.ignoring(e.arguments().get(0));
                 }
@@ -281,13 +285,13 @@ public final class ImportCommand extends SalesAction.Change {
             case SalesFile.TOTAL_MISMATCH -> {
                 showBadLines(summary.bad(), summary.badCount());
                 if (!options().json()) {
-                    printLine(err(), new ImportView(texts()).summary(fileName(), summary, catalog, List.of()));
+                    printLine(err(), new ImportView(texts()).formatSummary(fileName(), summary, catalog, List.of()));
                 }
             }
             default -> {}
         }
         showQuestions(e.questions());
-        String reason = new ImportView(texts()).unusable(e);
+        String reason = new ImportView(texts()).formatUnusableFile(e);
         throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), SafeText.of(reason));
     }
 
@@ -297,10 +301,10 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     private void showSummary(Catalog catalog, SalesFile sales) {
-        String text =
-                new ImportView(texts()).summary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
+        String text = new ImportView(texts())
+                .formatSummary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
         if (dryRun) {
-            print(result(), text);
+            print(buildJsonResult(), text);
         } else if (!options().json()) {
             printLine(err(), text);
         }
@@ -317,20 +321,23 @@ public final class ImportCommand extends SalesAction.Change {
                 similar > 0 ? SalesException.Kind.LOOKS_RECORDED : SalesException.Kind.TAKEN_BACK,
                 String.valueOf(similar > 0 ? similar : voided),
                 String.valueOf(rest));
-        findRestorable(client, sales.id().toString());
+        rememberRestorableImport(client, sales.id().toString());
         boolean continues =
-                voided == 0 && rest > 0 && ask("import.ask-rest", rest).orElse(false);
+                voided == 0 && rest > 0 && askYesOrNo("import.ask-rest", rest).orElse(false);
         if (!continues) {
             throw failure;
         }
     }
 
-    /** Searches for a voided import of this file that can be restored. */
-    private void findRestorable(SalesClient client, String own) throws SalesException {
-        if (summary.duplicates().voidedCount() == 0 || !client.session().manager()) {
+    /**
+     * Searches for a voided import of this file and stores its id in {@link #restorableImport}, so that the error
+     * message can suggest restoring it.
+     */
+    private void rememberRestorableImport(SalesClient client, String own) throws SalesException {
+        if (summary.duplicates().voidedCount() == 0 || !client.session().isManager()) {
             return;
         }
-        for (JsonNode each : client.imports().path("imports")) {
+        for (JsonNode each : client.fetchImports().path("imports")) {
             String id = each.path("id").asText();
             boolean same = id.equals(own)
                     || (restorableImport == null && each.path("file").asText().equals(fileName()));
@@ -341,22 +348,22 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     @Override
-    String describe(SalesException e) {
+    String describeFailure(SalesException e) {
         boolean unreadable =
                 e.kind() == SalesException.Kind.FILE && e.arguments().get(0).equals(file.toString());
         return unreadable && importer == null && byId == null
                 ? texts().text("import.nothing", e.arguments().toArray())
-                : super.describe(e);
+                : super.describeFailure(e);
     }
 
     @Override
-    String hint(SalesException e) {
+    String formatHint(SalesException e) {
         boolean known = e.kind() == SalesException.Kind.TAKEN_BACK || e.kind() == SalesException.Kind.LOOKS_RECORDED;
         return known && restorableImport != null ? "; " + texts().text("hint.restore", restorableImport) : "";
     }
 
     private void send(SalesClient client, SalesFile sales) throws SalesException {
-        ProgressBar bar = progressBar(summary.all().count());
+        ProgressBar bar = createProgressBar(summary.all().count());
         try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
             importer = new Importer(
                     client,
@@ -371,7 +378,7 @@ public final class ImportCommand extends SalesAction.Change {
             importer.flush();
         } catch (SalesException e) {
             showBadLines(importer.rejected(), importer.rejectedCount());
-            throw importStopped(e);
+            throw createImportStoppedError(e);
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         } finally {
@@ -379,31 +386,31 @@ public final class ImportCommand extends SalesAction.Change {
         }
     }
 
-    private ProgressBar progressBar(int total) {
-        boolean visible = !options().json() && SystemTerminal.console() != null;
+    private ProgressBar createProgressBar(int total) {
+        boolean visible = !options().json() && SystemTerminal.findConsole() != null;
         return new ProgressBar(err(), total, visible);
     }
 
-    private SalesException importStopped(SalesException e) {
+    private SalesException createImportStoppedError(SalesException e) {
         int processed = importer.recorded() + importer.repeated();
         if (e.faults().isEmpty()) {
-            return e.as(SalesException.Kind.IMPORT_STOPPED, String.valueOf(processed), texts().reason(e));
+            return e.withKind(SalesException.Kind.IMPORT_STOPPED, String.valueOf(processed), texts().reason(e));
         }
         return processed > 0
-                ? e.as(SalesException.Kind.LINES_LEFT, String.valueOf(processed))
-                : e.as(SalesException.Kind.LINES_BAD, String.valueOf(bad.size()));
+                ? e.withKind(SalesException.Kind.LINES_LEFT, String.valueOf(processed))
+                : e.withKind(SalesException.Kind.LINES_BAD, String.valueOf(bad.size()));
     }
 
     private void showBadLines(List<BadLine> lines, int count) {
         bad.addAll(lines);
-        lines.stream().limit(MAX_SHOWN).forEach(line -> printLine(err(), texts().badLine(line)));
+        lines.stream().limit(MAX_SHOWN).forEach(line -> printLine(err(), texts().formatBadLine(line)));
         if (count > MAX_SHOWN) {
             printLine(err(), texts().text("import.more", count - MAX_SHOWN));
         }
     }
 
-    private ObjectNode result() {
-        ObjectNode result = object();
+    private ObjectNode buildJsonResult() {
+        ObjectNode result = newJsonObject();
         addDetails(result);
         return result;
     }
@@ -417,10 +424,10 @@ public final class ImportCommand extends SalesAction.Change {
         problem.put("recorded", importer == null ? 0 : importer.recorded());
         problem.put("repeated", importer == null ? 0 : importer.repeated());
         if (summary != null) {
-            problem.set("file", ImportView.json(summary));
+            problem.set("file", ImportView.toJson(summary));
         }
         if (!questions.isEmpty()) {
-            problem.set("doubts", QuestionView.json(questions));
+            problem.set("doubts", QuestionView.toJson(questions));
         }
         ArrayNode lines = problem.putArray("bad");
         bad.forEach(line -> lines.addObject()

@@ -31,7 +31,8 @@ final class ImportLayout {
      *
      * @param forget true to delete the saved answers instead of using them
      */
-    ImportOptions addSaved(Path file, ImportOptions options, Catalog catalog, boolean forget) throws SalesException {
+    ImportOptions applySavedLayout(Path file, ImportOptions options, Catalog catalog, boolean forget)
+            throws SalesException {
         if (layouts.isEmpty()) {
             return options;
         }
@@ -43,14 +44,14 @@ final class ImportLayout {
         } catch (IOException e) {
             throw SalesException.unusableFile(file, e);
         }
-        if (forget && layouts.forget(headings)) {
+        if (forget && layouts.delete(headings)) {
             printNotice("import.layout.forgotten");
         }
         Optional<Answers> saved = options.answers().isGuessing() ? Optional.empty() : layouts.find(headings);
         if (saved.isEmpty()) {
             return options;
         }
-        printNotice("import.layout.used", layouts.file(headings));
+        printNotice("import.layout.used", layouts.pathFor(headings));
         try {
             return options.with(saved.get().and(options.answers().texts()));
         } catch (IllegalArgumentException e) {
@@ -60,7 +61,7 @@ final class ImportLayout {
 
     void save(SalesFile sales, Answers answers) throws SalesException {
         layouts.save(sales.columns().header(), answers);
-        printNotice("import.layout.saved", layouts.file(sales.columns().header()));
+        printNotice("import.layout.saved", layouts.pathFor(sales.columns().header()));
     }
 
     private void printNotice(String key, Object... arguments) {

@@ -6,8 +6,8 @@ import dev.regente.sales.file.model.Place;
 import java.util.Optional;
 
 /**
- * Asks for CPF and password. If the login fails, it offers to create an account: the server does not say which of the
- * two was wrong.
+ * The login screen, which asks for a CPF (Brazilian taxpayer number) and a password. If the login fails, it offers to
+ * create an account, because the server does not reveal whether the CPF is unknown or the password is wrong.
  */
 final class LoginScreen {
     private final SalesClient client;
@@ -31,7 +31,7 @@ final class LoginScreen {
             try {
                 tryLogin();
             } catch (Dialog.BackToMenu e) {
-                // Asks for the CPF again.
+                // The user entered an empty line, so the loop asks for the CPF again.
             }
         }
         dialog.showMessage("menu.welcome", client.session().name());
@@ -82,7 +82,7 @@ final class LoginScreen {
         }
     }
 
-    /** Creates a manager's account; another manager must log in for this. */
+    /** Creates a manager's account. An existing manager must log in to approve it. */
     private void registerManager(String newcomer, String name, int birthYear, String password)
             throws SalesException, Dialog.EndOfInput {
         dialog.showMessage("register.by-manager");

@@ -29,19 +29,19 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
                     case "void" -> voidSale();
                     case "user" -> addUser();
                     case "close" -> closeUser();
-                    default -> report(chosen.get().id());
+                    default -> showReport(chosen.get().id());
                 };
-        return !answered || !dialog.askLeave();
+        return !answered || !dialog.confirmLeave();
     }
 
     /** Asks for the parameters of a report and shows it. Returns false if the user cancelled. */
-    private boolean report(String id) throws SalesException, Dialog.EndOfInput {
+    private boolean showReport(String id) throws SalesException, Dialog.EndOfInput {
         ReportQuery query =
                 switch (id) {
-                    case "seller" -> queryFor(Kind.SELLER, choose("seller", client.sellers()));
-                    case "store" -> queryFor(Kind.STORE, choose("store", client.stores()));
-                    case "chain" -> queryFor(Kind.CHAIN, choose("chain", client.chains()));
-                    case "network" -> queryForPeriod(Kind.NETWORK, null);
+                    case "seller" -> askForQuery(Kind.SELLER, choose("seller", client.sellers()));
+                    case "store" -> askForQuery(Kind.STORE, choose("store", client.stores()));
+                    case "chain" -> askForQuery(Kind.CHAIN, choose("chain", client.fetchChains()));
+                    case "network" -> askForPeriodQuery(Kind.NETWORK, null);
                     case "best-store" -> ReportQuery.of(Kind.BEST_STORE);
                     default -> ReportQuery.of(Kind.BEST_SELLER);
                 };
@@ -60,8 +60,11 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         return dialog.choose("menu.choose." + subject, places);
     }
 
-    /** Returns the query for a report on the chosen seller, store or chain; null if the user chose none. */
-    private ReportQuery queryFor(Kind kind, Optional<Place> chosen) throws Dialog.EndOfInput {
+    /**
+     * Builds the query for a report on the chosen seller, store or chain. For a chain it also asks for the period.
+     * Returns null if the user chose nothing.
+     */
+    private ReportQuery askForQuery(Kind kind, Optional<Place> chosen) throws Dialog.EndOfInput {
         if (chosen.isEmpty()) {
             return null;
         }
@@ -69,11 +72,11 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
         return switch (kind) {
             case SELLER -> new ReportQuery(kind, id, null, null, null, null);
             case STORE -> new ReportQuery(kind, null, id, null, null, null);
-            default -> queryForPeriod(kind, id);
+            default -> askForPeriodQuery(kind, id);
         };
     }
 
-    private ReportQuery queryForPeriod(Kind kind, String chain) throws Dialog.EndOfInput {
+    private ReportQuery askForPeriodQuery(Kind kind, String chain) throws Dialog.EndOfInput {
         while (true) {
             LocalDate from = dialog.askDate("prompt.from");
             LocalDate to = dialog.askDate("prompt.to");
@@ -87,7 +90,7 @@ record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
     private boolean voidSale() throws SalesException, Dialog.EndOfInput {
         String id = dialog.askText("prompt.sale");
         try {
-            dialog.show(new ReportView(dialog.texts()).sale(client.sale(id)));
+            dialog.show(new ReportView(dialog.texts()).formatSale(client.fetchSale(id)));
             String reason = dialog.askText("prompt.reason");
             if (!dialog.confirm("prompt.confirm")) {
                 return false;

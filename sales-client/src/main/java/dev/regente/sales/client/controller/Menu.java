@@ -10,7 +10,8 @@ import java.time.Duration;
 
 /**
  * The interactive menus, in which a seller records sales and a manager views reports. The menu continues after a
- * failure. If the session expires, the user logs in again; neither that nor a failover loses a confirmed sale.
+ * failure. If the session expires, the user logs in again. A sale that the seller has confirmed is not lost by an
+ * expired session or by a failover.
  */
 public final class Menu {
     private final SalesClient client;
@@ -21,12 +22,12 @@ public final class Menu {
         this.dialog = new Dialog(terminal, texts);
         client.setFailoverListener(new FailoverListener() {
             @Override
-            public void searching(NodeAddress failed) {
+            public void onSearchStarted(NodeAddress failed) {
                 dialog.showMessage("failover.searching", failed);
             }
 
             @Override
-            public void completed(NodeAddress by, Duration after) {
+            public void onRequestCompleted(NodeAddress by, Duration after) {
                 dialog.showMessage("failover.settled", by, after.toMillis() / 1000.0);
             }
         });
@@ -49,7 +50,7 @@ public final class Menu {
                     login.logIn();
                 }
                 seller.setSeller(login.cpf());
-                stay = showRepeatedly(client.session().manager() ? manager : seller);
+                stay = showRepeatedly(client.session().isManager() ? manager : seller);
             }
         } catch (Dialog.EndOfInput e) {
             dialog.show("");
@@ -65,7 +66,7 @@ public final class Menu {
                     return false;
                 }
             } catch (Dialog.BackToMenu e) {
-                // Shows the menu again.
+                // The user cancelled a question, so the loop shows the menu again.
             } catch (SalesException e) {
                 dialog.show(dialog.texts().reason(e));
                 if (e.kind() == SalesException.Kind.SESSION_ENDED) {

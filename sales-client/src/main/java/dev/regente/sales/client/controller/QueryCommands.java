@@ -59,7 +59,7 @@ public final class QueryCommands {
                 description = "Only voided sales (true), or only the others (false).")
         private Boolean voided;
 
-        SalesQuery query(int limit, String after) {
+        SalesQuery toQuery(int limit, String after) {
             return new SalesQuery(
                     selection.from,
                     selection.to,
@@ -77,7 +77,7 @@ public final class QueryCommands {
         @Parameters(
                 paramLabel =
                         "seller|store|chain|network|best-seller|best-store|best-chain|by-day|by-month|payments|customers",
-                description = "Which report.")
+                description = "The report to show.")
         private ReportQuery.Kind kind;
 
         @Mixin
@@ -87,13 +87,16 @@ public final class QueryCommands {
         protected void run() throws SalesException {
             rejectIgnoredFilters();
             JsonNode answer = options()
-                    .loggedInClient()
+                    .createLoggedInClient()
                     .report(new ReportQuery(
                             kind, selection.cpf, selection.store, selection.chain, selection.from, selection.to));
             print(answer, new ReportView(texts()).report(kind, answer));
         }
 
-        /** Rejects filters that the report ignores: users would think that its total is limited by them. */
+        /**
+         * Rejects filters that the chosen report would ignore, because users would wrongly assume that the totals are
+         * filtered.
+         */
         private void rejectIgnoredFilters() {
             List<String> given = new ArrayList<>();
             given.add(selection.cpf == null ? "" : "--cpf");
@@ -136,12 +139,12 @@ public final class QueryCommands {
 
         @Override
         protected void run() throws SalesException {
-            JsonNode page = options().loggedInClient().sales(filter.query(limit, after));
-            print(page, new ReportView(texts()).sales(page));
+            JsonNode page = options().createLoggedInClient().sales(filter.toQuery(limit, after));
+            print(page, new ReportView(texts()).formatSales(page));
         }
     }
 
-    /** Lists who did what, the latest first. */
+    /** Lists the entries of the audit trail, newest first. */
     @Command(name = "audit", description = "Show the audit trail (managers only).")
     public static final class Audit extends SalesAction {
         @Option(names = "--limit", paramLabel = "N", description = "How many entries to show, 1 to 500 (default: 50).")
@@ -149,12 +152,12 @@ public final class QueryCommands {
 
         @Override
         protected void run() throws SalesException {
-            JsonNode page = options().loggedInClient().audit(limit);
-            print(page, new ReportView(texts()).audit(page));
+            JsonNode page = options().createLoggedInClient().fetchAuditTrail(limit);
+            print(page, new ReportView(texts()).formatAuditTrail(page));
         }
     }
 
-    /** Shows which coordinator each node knows; needs no login. */
+    /** Shows the state of each node and which node it regards as the coordinator. This command needs no login. */
     @Command(name = "status", description = "Show the state of every node, and which one is the coordinator.")
     public static final class Status extends SalesAction {
         @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")
@@ -165,7 +168,7 @@ public final class QueryCommands {
         @Override
         protected void run() throws SalesException {
             List<NodeStatus> views = options().newClient().status();
-            if (views.stream().noneMatch(NodeStatus::answered)) {
+            if (views.stream().noneMatch(NodeStatus::hasResponded)) {
                 String tried =
                         views.stream().map(view -> view.address().toString()).collect(Collectors.joining(", "));
                 throw SalesException.notDone(SalesException.Kind.NO_NODE, tried, "1500 ms");
@@ -178,7 +181,7 @@ public final class QueryCommands {
             }
             String text = new ReportView(texts()).status(views);
             List<NodeStatus> answered =
-                    views.stream().filter(NodeStatus::answered).toList();
+                    views.stream().filter(NodeStatus::hasResponded).toList();
             if (check
                     && answered.stream()
                             .noneMatch(view -> view.cluster().path("serving").asBoolean())) {
@@ -190,7 +193,7 @@ public final class QueryCommands {
                         String.valueOf(answered.size()),
                         String.valueOf(views.size()));
             }
-            print(object().set("nodes", nodes), text);
+            print(newJsonObject().set("nodes", nodes), text);
         }
 
         @Override

@@ -10,15 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A file for the lines that an import left out, with the headings of the imported file. Created with the first such
- * line.
+ * Writes the lines that an import rejected to a file, below the headings of the imported file. The file is only created
+ * when the first line is rejected.
  */
 final class RejectsFile implements Closeable {
     private final Path path;
     private final TableFile source;
     private BufferedWriter out;
 
-    /** @param path null to write no file */
+    /**
+     * Creates the writer.
+     *
+     * @param path the file to write, or null to discard the rejected lines
+     */
     RejectsFile(Path path, TableFile source) {
         this.path = path;
         this.source = source;

@@ -47,8 +47,8 @@ public abstract class SalesAction implements Callable<Integer> {
 
     private void reportFailure(SalesException e) {
         if (options().json()) {
-            ObjectNode problem = object();
-            problem.put("outcome", outcome(e).word());
+            ObjectNode problem = newJsonObject();
+            problem.put("outcome", determineOutcome(e).code());
             problem.put("status", e.status());
             problem.put("error", e.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'));
             if (!e.reason().isEmpty()) {
@@ -58,33 +58,36 @@ public abstract class SalesAction implements Callable<Integer> {
             addDetails(problem);
             printLine(out(), problem.toString());
         }
-        printLine(err(), describe(e) + hint(e));
+        printLine(err(), describeFailure(e) + formatHint(e));
     }
 
     /** Returns the human-readable message for a failure. */
-    String describe(SalesException e) {
-        return this instanceof Change ? texts().failure(outcome(e), e) : texts().reason(e);
+    String describeFailure(SalesException e) {
+        return this instanceof Change ? texts().failure(determineOutcome(e), e) : texts().reason(e);
     }
 
-    /** Creates the error for options that contradict each other; exit status 2. */
+    /** Creates the error for invalid or contradictory options, which leads to exit status 2. */
     final CommandLine.ParameterException usageError(String why) {
         return new CommandLine.ParameterException(spec.commandLine(), why);
     }
 
     /**
-     * Returns whether a failed command may have been carried out; overridden by commands that know more than the
-     * exception.
+     * Returns whether a failed command may have been carried out. A command overrides this method if it knows more than
+     * the exception does.
      */
-    Outcome outcome(SalesException e) {
+    Outcome determineOutcome(SalesException e) {
         return e.outcome();
     }
 
-    /** Returns advice to append to the error message, beginning with a separator; empty for none. */
-    String hint(SalesException e) {
+    /**
+     * Returns advice to append to the error message, beginning with a separator, or an empty string if there is no
+     * advice.
+     */
+    String formatHint(SalesException e) {
         return "";
     }
 
-    /** Adds fields to the JSON object about a failure. */
+    /** Lets a command add its own fields to the JSON output for a failure. */
     void addDetails(ObjectNode problem) {}
 
     /** Prints a result, as JSON with {@code --json} and else as text. */
@@ -92,7 +95,7 @@ public abstract class SalesAction implements Callable<Integer> {
         printLine(out(), options().json() ? forPrograms.toString() : forPeople);
     }
 
-    static ObjectNode object() {
+    static ObjectNode newJsonObject() {
         return JsonNodeFactory.instance.objectNode();
     }
 
@@ -114,11 +117,11 @@ public abstract class SalesAction implements Callable<Integer> {
 
     /** Returns the terminal for questions to the user. */
     protected final Terminal terminal() {
-        return options().terminal(out());
+        return options().getOrOpenTerminal(out());
     }
 
     /** Asks a yes-or-no question; returns empty if there is no user to answer. */
-    final Optional<Boolean> ask(String question, Object... arguments) {
+    final Optional<Boolean> askYesOrNo(String question, Object... arguments) {
         if (!options().isInteractive()) {
             return Optional.empty();
         }

@@ -22,7 +22,7 @@ import java.util.Set;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-/** The options that all sales commands share; accepted before and after the name of a command. */
+/** The options that all sales commands share. They are accepted both before and after the name of a subcommand. */
 public final class SalesOptions {
     private static final String DEFAULT_SERVER = "http://127.0.0.1:8101";
 
@@ -56,7 +56,8 @@ public final class SalesOptions {
             names = "--session-file",
             scope = ScopeType.INHERIT,
             paramLabel = "FILE",
-            description = "Where the login is kept, readable by you alone; by default in your configuration directory.")
+            description =
+                    "The file that stores your session, readable only by you (default: in your configuration directory).")
     private Path sessionFile;
 
     @Option(
@@ -89,7 +90,7 @@ public final class SalesOptions {
     /**
      * Creates the options.
      *
-     * @param terminal for the menu and the password prompt; null for the terminal of this program
+     * @param terminal the terminal for the menu and the password prompt, or null to use the system terminal
      */
     public SalesOptions(Terminal terminal) {
         this.terminal = terminal;
@@ -107,7 +108,7 @@ public final class SalesOptions {
      * Returns the terminal for questions to the user. It is opened only once, because a second one would receive no
      * input.
      */
-    Terminal terminal(PrintWriter out) {
+    Terminal getOrOpenTerminal(PrintWriter out) {
         terminal = terminal == null ? new SystemTerminal(out) : terminal;
         return terminal;
     }
@@ -116,14 +117,14 @@ public final class SalesOptions {
      * Returns the terminal for reading passwords. If the input is piped, prompts are suppressed so that they do not mix
      * with the result.
      */
-    Terminal passwordTerminal(PrintWriter out, boolean fromInput) {
-        boolean piped = fromInput || SystemTerminal.console() == null;
-        return terminal(piped ? new PrintWriter(Writer.nullWriter()) : out);
+    Terminal openPasswordTerminal(PrintWriter out, boolean fromInput) {
+        boolean piped = fromInput || SystemTerminal.findConsole() == null;
+        return getOrOpenTerminal(piped ? new PrintWriter(Writer.nullWriter()) : out);
     }
 
-    /** Returns whether a user can answer questions; with {@code --json} there are none. */
+    /** Returns whether a user can answer questions. With {@code --json}, no questions are asked. */
     boolean isInteractive() {
-        return !json && (terminal != null || SystemTerminal.console() != null);
+        return !json && (terminal != null || SystemTerminal.findConsole() != null);
     }
 
     SessionFile openSessionFile() {
@@ -140,22 +141,23 @@ public final class SalesOptions {
         if (nodes.isEmpty()) {
             nodes = readSavedSession().map(SessionFile.Saved::nodes).orElse(List.of(NodeAddress.parse(DEFAULT_SERVER)));
         }
-        return client(nodes);
+        return createClient(nodes);
     }
 
     private Optional<SessionFile.Saved> readSavedSession() {
         try {
             return openSessionFile().read();
         } catch (SalesException e) {
-            // Only the file's list of servers is needed here; if it is unreadable, there is a default.
+            // Only the file's list of servers is needed here; if the file is unreadable, the default server is used.
             return Optional.empty();
         }
     }
 
     /**
-     * Creates a client with the saved session, which is sent only to the nodes of its login and of {@code --servers}.
+     * Creates a client with the saved session. The session token is sent only to the nodes saved at login and to those
+     * in {@code --servers}.
      */
-    SalesClient loggedInClient() throws SalesException {
+    SalesClient createLoggedInClient() throws SalesException {
         SessionFile.Saved saved =
                 openSessionFile().read().orElseThrow(() -> SalesException.notDone(SalesException.Kind.NO_SESSION));
         Set<NodeAddress> nodes = new LinkedHashSet<>(namedServers());
@@ -165,15 +167,15 @@ public final class SalesOptions {
             throw SalesException.notDone(SalesException.Kind.OTHER_SERVERS, String.join(", ", theirs));
         }
         nodes.addAll(saved.nodes());
-        SalesClient client = client(List.copyOf(nodes));
+        SalesClient client = createClient(List.copyOf(nodes));
         client.resume(saved.session());
         return client;
     }
 
     /** Creates a client with the saved session if it belongs to these servers, else without a session. */
-    SalesClient clientWithOptionalSession() {
+    SalesClient createClientWithOptionalSession() {
         try {
-            return loggedInClient();
+            return createLoggedInClient();
         } catch (SalesException e) {
             // The command works without a session too.
             return newClient();
@@ -184,7 +186,7 @@ public final class SalesOptions {
         return servers == null ? List.of() : servers;
     }
 
-    private SalesClient client(List<NodeAddress> nodes) {
+    private SalesClient createClient(List<NodeAddress> nodes) {
         return new SalesClient(
                 new NodeList(nodes),
                 RetryPolicy.until(deadline),

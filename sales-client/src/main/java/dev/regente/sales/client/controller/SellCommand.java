@@ -28,7 +28,7 @@ public final class SellCommand extends SalesAction.Change {
             description = "The day of the sale; today when left out.")
     private String date;
 
-    @Option(names = "--payment", paramLabel = "TEXT", description = "How it was paid, for example pix.")
+    @Option(names = "--payment", paramLabel = "TEXT", description = "The payment method, for example pix.")
     private String payment;
 
     @Option(names = "--customer", paramLabel = "TEXT", description = "The name of the customer.")
@@ -43,12 +43,13 @@ public final class SellCommand extends SalesAction.Change {
     @Option(
             names = "--id",
             paramLabel = "UUID",
-            description = "The id of the sale, to repeat one whose outcome is unknown; a new one when left out.")
+            description =
+                    "The id of the sale (default: a new id). Give the same id to retry a sale whose outcome is unknown.")
     private UUID id;
 
     /**
-     * The rejections which prove that the sale was never recorded, because the server looks up the id before it gives
-     * one of these reasons.
+     * The rejection reasons which prove that no earlier attempt recorded the sale. The server looks up the sale's id
+     * before it rejects a sale for one of these reasons.
      */
     private static final Set<String> DECISIVE_REASONS = Set.of("unknown-store", "future-date", "other-content");
 
@@ -62,31 +63,31 @@ public final class SellCommand extends SalesAction.Change {
             id = UUID.randomUUID();
         }
         Receipt receipt = options()
-                .loggedInClient()
+                .createLoggedInClient()
                 .sell(new Sale(
                         id,
                         store,
                         Money.parseTyped(amount).orElse(amount),
                         date,
                         new SaleDetails(returned, original, payment, customer)));
-        ObjectNode result = object();
+        ObjectNode result = newJsonObject();
         result.put("id", id.toString()).put("outcome", "done").put("repeated", receipt.repeated());
         result.set("sale", receipt.sale());
-        String recorded = texts().money(receipt.sale().path("amount").asText(amount));
+        String recorded = texts().formatMoney(receipt.sale().path("amount").asText(amount));
         print(result, texts().text(receipt.repeated() ? "sell.repeated" : "sell.done", recorded, id));
     }
 
     @Override
-    Outcome outcome(SalesException e) {
+    Outcome determineOutcome(SalesException e) {
         return idGiven && !DECISIVE_REASONS.contains(e.reason()) ? Outcome.UNKNOWN : e.outcome();
     }
 
     @Override
-    String hint(SalesException e) {
+    String formatHint(SalesException e) {
         if (e.outcome() == Outcome.UNKNOWN) {
             return "; " + texts().text("hint.repeat", id);
         }
-        return outcome(e) == Outcome.UNKNOWN ? "; " + texts().text("hint.earlier", id) : "";
+        return determineOutcome(e) == Outcome.UNKNOWN ? "; " + texts().text("hint.earlier", id) : "";
     }
 
     @Override

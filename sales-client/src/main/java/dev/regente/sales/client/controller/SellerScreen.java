@@ -37,7 +37,10 @@ final class SellerScreen implements Menu.Screen {
         this.dialog = dialog;
     }
 
-    /** Sets the seller, and drops a pending sale of another seller. */
+    /**
+     * Sets the logged-in seller. If a sale of a different seller is still pending, it is discarded and the user is
+     * told.
+     */
     void setSeller(String cpf) {
         if (pending != null && !Objects.equals(seller, cpf)) {
             dialog.showMessage(mayBeRecorded ? "menu.seller.doubted" : "menu.seller.dropped", pending.id());
@@ -61,7 +64,7 @@ final class SellerScreen implements Menu.Screen {
                 return false;
             }
             String amount = dialog.askAmount("prompt.amount");
-            String money = dialog.texts().money(amount.replace(',', '.'));
+            String money = dialog.texts().formatMoney(amount.replace(',', '.'));
             dialog.showMessage("menu.seller.check", store.get().name(), money);
             if (!dialog.confirm("prompt.confirm")) {
                 dialog.showMessage("menu.seller.dropped");
@@ -70,7 +73,7 @@ final class SellerScreen implements Menu.Screen {
             pending = Sale.today(UUID.randomUUID(), store.get().id(), amount);
             mayBeRecorded = false;
         }
-        return !sendPendingSale() || !dialog.askLeave();
+        return !sendPendingSale() || !dialog.confirmLeave();
     }
 
     /**
@@ -82,7 +85,7 @@ final class SellerScreen implements Menu.Screen {
             try {
                 Receipt receipt = client.sell(pending);
                 String amount =
-                        dialog.texts().money(receipt.sale().path("amount").asText(pending.amount()));
+                        dialog.texts().formatMoney(receipt.sale().path("amount").asText(pending.amount()));
                 dialog.showMessage(receipt.repeated() ? "sell.repeated" : "sell.done", amount, pending.id());
                 pending = null;
                 return true;
@@ -91,7 +94,7 @@ final class SellerScreen implements Menu.Screen {
                 if (e.kind() == SalesException.Kind.SESSION_ENDED) {
                     throw e;
                 }
-                // only a refusal of the sale itself proves that no earlier attempt recorded it
+                // Only a rejection of the sale itself proves that no earlier attempt recorded it.
                 boolean decided = e.kind() == SalesException.Kind.REFUSED && e.status() != TOO_MANY_REQUESTS;
                 dialog.show(dialog.texts().failure(mayBeRecorded && !decided ? Outcome.UNKNOWN : e.outcome(), e));
                 boolean canRepeat =

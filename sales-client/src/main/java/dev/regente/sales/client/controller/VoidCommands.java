@@ -44,11 +44,11 @@ public final class VoidCommands {
 
         @Override
         protected void run() throws SalesException {
-            SalesClient client = options().loggedInClient();
+            SalesClient client = options().createLoggedInClient();
             if (target.importId != null) {
                 int changed = client.changeImport(target.importId, reason, false, false);
                 print(
-                        object().put("import", target.importId).put("voided", changed),
+                        newJsonObject().put("import", target.importId).put("voided", changed),
                         texts().text("void.import", changed, target.importId));
             } else if (confirmed || askConfirmation(client)) {
                 print(client.voidSale(target.id, reason), texts().text("void.done", target.id));
@@ -59,8 +59,8 @@ public final class VoidCommands {
             if (!options().isInteractive()) {
                 return true;
             }
-            terminal().show(new ReportView(texts()).sale(client.sale(target.id)));
-            return ask("prompt.confirm").orElse(false);
+            terminal().show(new ReportView(texts()).formatSale(client.fetchSale(target.id)));
+            return askYesOrNo("prompt.confirm").orElse(false);
         }
     }
 
@@ -72,8 +72,8 @@ public final class VoidCommands {
     public static final class Imports extends SalesAction {
         @Override
         protected void run() throws SalesException {
-            JsonNode answer = options().loggedInClient().imports();
-            print(answer, new ReportView(texts()).imports(answer));
+            JsonNode answer = options().createLoggedInClient().fetchImports();
+            print(answer, new ReportView(texts()).formatImports(answer));
         }
     }
 
@@ -90,14 +90,16 @@ public final class VoidCommands {
                 description = "The reason, which is kept in the audit trail.")
         private String reason;
 
-        @Option(names = "--all", description = "Also restore sales that were imported again since.")
+        @Option(
+                names = "--all",
+                description = "Restore the sales even if they were imported again after they were voided.")
         private boolean all;
 
         @Override
         protected void run() throws SalesException {
-            int changed = options().loggedInClient().changeImport(importId, reason, true, all);
+            int changed = options().createLoggedInClient().changeImport(importId, reason, true, all);
             print(
-                    object().put("import", importId).put("restored", changed),
+                    newJsonObject().put("import", importId).put("restored", changed),
                     texts().text("restore.done", changed, importId));
         }
     }

@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Shows elections as they happen, and sales too for managers. If the observed node fails, it continues with another
- * one.
+ * Shows elections as they happen, and also sales if the user is a manager. If the observed node fails, the command
+ * continues with another node.
  */
 @Command(
         name = "watch",
@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class WatchCommand extends SalesAction {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
 
-    @Option(names = "--explain", description = "Show also why messages were refused or ignored.")
+    @Option(names = "--explain", description = "Also show why election messages were refused or ignored.")
     private boolean explain;
 
     @Option(names = "--count", paramLabel = "N", description = "Exit after N lines (default: never).")
@@ -34,10 +34,10 @@ public final class WatchCommand extends SalesAction {
 
     @Override
     protected void run() throws SalesException {
-        SalesClient client = options().clientWithOptionalSession();
+        SalesClient client = options().createClientWithOptionalSession();
         client.discoverNodes();
-        boolean manager = client.session() != null && client.session().manager();
-        try (EventStream events = client.events(manager)) {
+        boolean manager = client.session() != null && client.session().isManager();
+        try (EventStream events = client.openEventStream(manager)) {
             events.listen(new EventPrinter());
         } catch (InterruptedException e) {
             throw SalesException.interrupted();
@@ -53,9 +53,9 @@ public final class WatchCommand extends SalesAction {
         public boolean onEvent(NodeAddress from, String name, JsonNode data) {
             String text =
                     switch (name) {
-                        case "cluster" -> cluster(data);
-                        case "election" -> election(data);
-                        case "sale" -> sale(data);
+                        case "cluster" -> trackAndFormatCluster(data);
+                        case "election" -> formatElectionEvent(data);
+                        case "sale" -> formatSale(data);
                         case "skipped" ->
                             texts().text("watch.skipped", data.path("sales").asLong());
                         default -> "";
@@ -69,7 +69,7 @@ public final class WatchCommand extends SalesAction {
         private void print(NodeAddress from, String name, JsonNode data, String text) {
             lines++;
             if (options().json()) {
-                ObjectNode line = object();
+                ObjectNode line = newJsonObject();
                 line.put("event", name).put("from", from.toString());
                 line.set("data", data);
                 printLine(out(), line.toString());
@@ -78,8 +78,11 @@ public final class WatchCommand extends SalesAction {
             }
         }
 
-        /** Formats the cluster's state; empty if only the replication lags of the nodes have changed. */
-        private String cluster(JsonNode data) {
+        /**
+         * Remembers and formats the cluster's state. Returns an empty string if the leader, the term and the serving
+         * state are all unchanged.
+         */
+        private String trackAndFormatCluster(JsonNode data) {
             String now = data.path("leader") + "/" + data.path("term") + "/" + data.path("serving");
             if (Objects.equals(now, state)) {
                 return "";
@@ -93,24 +96,24 @@ public final class WatchCommand extends SalesAction {
                             data.path("term").asText());
         }
 
-        private String election(JsonNode data) {
+        private String formatElectionEvent(JsonNode data) {
             String kind = SafeText.of(data.path("kind").asText(""));
             if (kind.equals("explain") && !explain) {
                 return "";
             }
             String text = SafeText.of(data.path("text").asText(""));
             boolean leaderless = kind.equals("leader") && !data.hasNonNull("node");
-            String told = texts().electionEvent(
+            String told = texts().formatElectionEvent(
                             leaderless ? "leaderless" : kind,
                             data.path("node").asText("-"),
                             data.path("term").asText("-"));
-            return localTime(data.path("at").asText()) + "  " + told + (text.isEmpty() ? "" : "  (" + text + ")");
+            return formatLocalTime(data.path("at").asText()) + "  " + told + (text.isEmpty() ? "" : "  (" + text + ")");
         }
 
-        private String sale(JsonNode data) {
+        private String formatSale(JsonNode data) {
             return texts().text(
                             data.path("voided").asBoolean() ? "watch.void" : "watch.sale",
-                            texts().money(data.path("amount").asText()),
+                            texts().formatMoney(data.path("amount").asText()),
                             SafeText.of(data.path("store").asText("")),
                             SafeText.of(data.path("seller").asText("")),
                             SafeText.of(data.path("id").asText("")));
@@ -118,26 +121,26 @@ public final class WatchCommand extends SalesAction {
 
         @Override
         public void onConnected(NodeAddress to) {
-            note("watch.connected", to);
+            printNotice("watch.connected", to);
         }
 
         @Override
         public void onDisconnected(NodeAddress from) {
-            note("watch.lost", from);
+            printNotice("watch.lost", from);
         }
 
         @Override
         public void onSalesRefused() {
-            note("watch.without-sales");
+            printNotice("watch.without-sales");
         }
 
         /** Prints a note for people on standard error, because programs read standard output. */
-        private void note(String key, Object... arguments) {
+        private void printNotice(String key, Object... arguments) {
             printLine(err(), texts().text(key, arguments));
         }
     }
 
-    private static String localTime(String iso) {
+    private static String formatLocalTime(String iso) {
         try {
             return MOMENT.format(Instant.parse(iso).atZone(ZoneId.systemDefault()));
         } catch (DateTimeParseException e) {

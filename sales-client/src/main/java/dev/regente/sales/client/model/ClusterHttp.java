@@ -55,7 +55,7 @@ final class ClusterHttp {
         this.retries = retries;
         this.language = language;
         this.plainHttpAllowed = plainHttpAllowed;
-        this.http = trust.httpClient();
+        this.http = trust.createHttpClient();
     }
 
     /** Describes why an attempt failed: the node's address, the message key and the English message. */
@@ -75,8 +75,8 @@ final class ClusterHttp {
 
     /** Sends a request, and retries until it gets a definite answer or its deadline passes. */
     Reply send(Request request) throws SalesException {
-        Attempts attempts =
-                new Attempts(request, System.nanoTime() + retries.deadline().toNanos());
+        RetryState attempts =
+                new RetryState(request, System.nanoTime() + retries.deadline().toNanos());
         while (true) {
             Reply reply = attempts.attempt();
             if (reply != null) {
@@ -95,7 +95,7 @@ final class ClusterHttp {
         if (token != null && !maySendSecrets(node)) {
             throw new IOException("refusing to send the session token over unencrypted HTTP");
         }
-        HttpResponse<byte[]> response = exchange(node, Request.read(path, token), timeout);
+        HttpResponse<byte[]> response = sendOnce(node, Request.read(path, token), timeout);
         if (response.statusCode() == 404) {
             throw new FileNotFoundException(path);
         }
@@ -111,7 +111,7 @@ final class ClusterHttp {
      * have an outdated list, so the next node is asked too.
      */
     void discoverNodes() throws InterruptedException {
-        for (NodeAddress node : nodes.inOrder()) {
+        for (NodeAddress node : nodes.inPreferredOrder()) {
             try {
                 JsonNode cluster = get(node, "/api/cluster", null, DISCOVERY_TIMEOUT);
                 nodes.addMembers(parseMembers(cluster, node));
@@ -119,7 +119,7 @@ final class ClusterHttp {
                     return;
                 }
             } catch (IOException e) {
-                // The next node may respond. If none does, the nodes given by the user remain.
+                // Try the next node. If no node responds, the client keeps using the nodes that the user gave.
             }
         }
     }
@@ -131,7 +131,8 @@ final class ClusterHttp {
     private static List<NodeAddress> parseMembers(JsonNode cluster, NodeAddress reporter) {
         List<NodeAddress> found = new ArrayList<>();
         for (JsonNode node : cluster.path("nodes")) {
-            // "address" is for the election; "http" is null until the node has announced its address for requests.
+            // The field "address" is the election port, so use "http". That field is null until the node has announced
+            // its address for requests.
             String text = node.path("http").asText("");
             try {
                 found.add(NodeAddress.parse(text.contains("://") ? text : reporter.scheme() + "://" + text));
@@ -142,7 +143,7 @@ final class ClusterHttp {
         return found;
     }
 
-    private HttpResponse<byte[]> exchange(NodeAddress node, Request request, Duration timeout)
+    private HttpResponse<byte[]> sendOnce(NodeAddress node, Request request, Duration timeout)
             throws IOException, InterruptedException {
         HttpRequest.Builder message = HttpRequest.newBuilder(node.resolve(request.path()))
                 .timeout(timeout)
@@ -160,12 +161,12 @@ final class ClusterHttp {
         CompletableFuture<HttpResponse<byte[]>> answer =
                 http.sendAsync(message.build(), info -> new BoundedBody(MAX_REPLY_BYTES));
         try {
-            // The timeout of the request covers only the headers; this one includes the body.
+            // The timeout of the HttpRequest covers only the response headers, so this wait also limits the body.
             return answer.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw new IOException("no answer within " + timeout.toMillis() + " ms", e);
         } catch (CancellationException e) {
-            throw new IOException("cancelled", e);
+            throw new IOException("the request was cancelled", e);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof IOException trouble) {
                 throw trouble;
@@ -177,10 +178,12 @@ final class ClusterHttp {
     }
 
     /** The retry state of one request. It tracks whether an attempt without a response may have been carried out. */
-    private final class Attempts {
+    private final class RetryState {
         private final Request request;
         private final long endNanos;
-        /** When the search for another coordinator began, or 0. */
+        /**
+         * The {@code System.nanoTime()} at which the search for another coordinator began, or 0 if it has not begun.
+         */
         private long searchingSince;
 
         private NodeAddress target;
@@ -192,7 +195,7 @@ final class ClusterHttp {
         private int failures;
         private int tlsFailuresInARow;
 
-        Attempts(Request request, long endNanos) {
+        RetryState(Request request, long endNanos) {
             this.request = request;
             this.endNanos = endNanos;
             this.target = nodes.first();
@@ -201,23 +204,23 @@ final class ClusterHttp {
         /** Makes one attempt. Returns the successful response, or null if the request should be retried. */
         Reply attempt() throws SalesException {
             if (request.carriesSecret() && !maySendSecrets(target)) {
-                throw failure(SalesException.Kind.READABLE, 0, target.toString());
+                throw createError(SalesException.Kind.READABLE, 0, target.toString());
             }
             long left = endNanos - System.nanoTime();
-            // Starts no attempt that the deadline might cut short: its outcome would be unknown.
+            // Do not start an attempt that the deadline might cut short, because its outcome would be unknown.
             if (left < (tried ? retries.minAttemptTime().toNanos() : 1)) {
-                throw deadline();
+                throw deadlineError();
             }
             tried = true;
             Duration timeout = Duration.ofNanos(Math.min(left, retries.attempt().toNanos()));
             HttpResponse<byte[]> response;
             try {
-                response = exchange(target, request, timeout);
+                response = sendOnce(target, request, timeout);
             } catch (InterruptedException e) {
                 mayBeDone |= request.changes();
-                throw interrupted();
+                throw restoreInterruptAndCreateError();
             } catch (IOException e) {
-                Optional<SalesException.Kind> tlsFailure = Trust.tlsFailure(e);
+                Optional<SalesException.Kind> tlsFailure = Trust.classifyTlsFailure(e);
                 if (tlsFailure.isPresent()) {
                     handleTlsFailure(tlsFailure.get());
                     return null;
@@ -230,7 +233,7 @@ final class ClusterHttp {
                 lastFailure = notSent
                         ? new AttemptFailure(target.toString(), "no-connection", "no connection")
                         : new AttemptFailure(target.toString(), "connection-lost", "connection lost");
-                tryNext();
+                switchToNextNode();
                 return null;
             }
             failedConnectsInARow = 0;
@@ -239,17 +242,17 @@ final class ClusterHttp {
         }
 
         /**
-         * Tries the next node after a failed TLS handshake, which sent nothing. Fails if no node is trusted: waiting
-         * would not help.
+         * Tries the next node after a failed TLS handshake, in which case the request was not sent. Throws once the
+         * handshake has failed with every node, because waiting would not help.
          */
         private void handleTlsFailure(SalesException.Kind why) throws SalesException {
             failedConnectsInARow = 0;
             tlsFailuresInARow++;
-            if (tlsFailuresInARow >= nodes.inOrder().size()) {
-                throw failure(why, 0, target.toString());
+            if (tlsFailuresInARow >= nodes.inPreferredOrder().size()) {
+                throw createError(why, 0, target.toString());
             }
             lastFailure = new AttemptFailure(target.toString(), "not-trusted", "its certificate is not accepted");
-            tryNext();
+            switchToNextNode();
         }
 
         private Reply handleResponse(HttpResponse<byte[]> response) throws SalesException {
@@ -260,18 +263,18 @@ final class ClusterHttp {
             }
             redirectsInARow = 0;
             if (status >= 200 && status < 300) {
-                Reply reply = new Reply(status, body(response), mayBeDone);
+                Reply reply = new Reply(status, parseBody(response), mayBeDone);
                 nodes.setCoordinator(target);
                 if (searchingSince != 0) {
-                    listener.completed(target, Duration.ofNanos(System.nanoTime() - searchingSince));
+                    listener.onRequestCompleted(target, Duration.ofNanos(System.nanoTime() - searchingSince));
                 }
                 return reply;
             }
-            JsonNode problem = problem(response);
-            boolean unknown = problem.path("outcome").asText().equals(Outcome.UNKNOWN.word());
-            String message = message(problem, status);
+            JsonNode problem = parseProblem(response);
+            boolean unknown = problem.path("outcome").asText().equals(Outcome.UNKNOWN.code());
+            String message = extractMessage(problem, status);
             String reason = SafeText.of(problem.path("reason").asText(""));
-            long wait = status == 429 ? retryAfterNanos(response, reason) : 0;
+            long wait = status == 429 ? parseRetryAfterNanos(response, reason) : 0;
             if (wait > 0 && wait < endNanos - System.nanoTime()) {
                 lastFailure = new AttemptFailure(target.toString(), reason, message);
                 reportSearching();
@@ -282,10 +285,10 @@ final class ClusterHttp {
                     || status == 408
                     || (status == 429 && !response.headers().map().containsKey("retry-after"))) {
                 // A failing server may have carried out the request, unless it says that it has not.
-                boolean surelyNot = problem.path("outcome").asText().equals(Outcome.NOT_DONE.word());
+                boolean surelyNot = problem.path("outcome").asText().equals(Outcome.NOT_DONE.code());
                 mayBeDone |= request.changes() && !surelyNot && status != 429;
                 lastFailure = new AttemptFailure(target.toString(), reason, message);
-                tryNext();
+                switchToNextNode();
                 return null;
             }
             mayBeDone |= request.changes() && unknown;
@@ -300,21 +303,21 @@ final class ClusterHttp {
                     status,
                     reason,
                     List.of(message),
-                    faults(problem));
+                    parseFaults(problem));
         }
 
         /**
-         * Returns how long a busy server asks to wait; 0 if that is too long, for example for an account locked for
-         * minutes.
+         * Returns how long a busy server asks the client to wait. Returns 0, which means not to wait, if the delay is
+         * too long, as for an account that is locked for minutes.
          */
-        private long retryAfterNanos(HttpResponse<byte[]> response, String reason) {
+        private long parseRetryAfterNanos(HttpResponse<byte[]> response, String reason) {
             long seconds = response.headers()
                     .firstValue("Retry-After")
                     .filter(text -> text.matches("[0-9]{1,4}"))
                     .map(Long::parseLong)
                     .orElse(0L);
             boolean worthWhile = seconds <= MAX_WAIT_SECONDS || reason.equals(TOO_MANY_REQUESTS);
-            // zero means immediately; a short pause still relieves the server
+            // "Retry-After: 0" allows an immediate retry, but a short pause still relieves the server.
             return worthWhile && response.headers().map().containsKey("retry-after")
                     ? Math.max(MIN_WAIT_NANOS, TimeUnit.SECONDS.toNanos(seconds))
                     : 0;
@@ -326,17 +329,17 @@ final class ClusterHttp {
             try {
                 next = NodeAddress.of(target.resolve(request.path()).resolve(URI.create(location)));
             } catch (IllegalArgumentException e) {
-                throw failure(SalesException.Kind.BAD_REPLY, response.statusCode(), target.toString(), "Location");
+                throw createError(SalesException.Kind.BAD_REPLY, response.statusCode(), target.toString(), "Location");
             }
             if (!nodes.contains(next)) {
                 try {
                     discoverNodes();
                 } catch (InterruptedException e) {
-                    throw interrupted();
+                    throw restoreInterruptAndCreateError();
                 }
             }
             if (!nodes.contains(next)) {
-                throw failure(
+                throw createError(
                         SalesException.Kind.FOREIGN_REDIRECT,
                         response.statusCode(),
                         target.toString(),
@@ -347,33 +350,33 @@ final class ClusterHttp {
             redirectsInARow++;
             // Two nodes that redirect to each other have lost their leader: wait instead of following them in circles.
             if (redirectsInARow % REDIRECTS_PER_ROUND == 0) {
-                pause(redirectsInARow / REDIRECTS_PER_ROUND - 1);
+                backOff(redirectsInARow / REDIRECTS_PER_ROUND - 1);
             }
         }
 
         private void reportSearching() {
             if (searchingSince == 0) {
                 searchingSince = System.nanoTime();
-                listener.searching(target);
+                listener.onSearchStarted(target);
             }
         }
 
-        private void tryNext() throws SalesException {
+        private void switchToNextNode() throws SalesException {
             reportSearching();
             target = nodes.nextAfter(target);
             failures++;
-            int size = nodes.inOrder().size();
+            int size = nodes.inPreferredOrder().size();
             if (failures % size == 0) {
-                pause(failures / size - 1);
+                backOff(failures / size - 1);
             }
         }
 
-        private void pause(int round) throws SalesException {
-            long longest = retries.pauseAfter(round).toNanos();
+        private void backOff(int round) throws SalesException {
+            long longest = retries.maxPauseAfter(round).toNanos();
             long drawn = longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1);
             long left = endNanos - System.nanoTime();
             if (drawn >= left) {
-                throw deadline();
+                throw deadlineError();
             }
             sleep(drawn);
         }
@@ -382,13 +385,13 @@ final class ClusterHttp {
             try {
                 TimeUnit.NANOSECONDS.sleep(nanos);
             } catch (InterruptedException e) {
-                throw interrupted();
+                throw restoreInterruptAndCreateError();
             }
         }
 
-        private SalesException deadline() {
+        private SalesException deadlineError() {
             String waited = retries.deadline().toMillis() + " ms";
-            if (failedConnectsInARow < nodes.inOrder().size()) {
+            if (failedConnectsInARow < nodes.inPreferredOrder().size()) {
                 return new SalesException(
                         SalesException.Kind.DEADLINE,
                         mayBeDone ? Outcome.UNKNOWN : Outcome.NOT_DONE,
@@ -398,29 +401,29 @@ final class ClusterHttp {
                         List.of());
             }
             List<String> addresses =
-                    nodes.inOrder().stream().map(NodeAddress::toString).toList();
-            return failure(SalesException.Kind.NO_NODE, 0, String.join(", ", addresses), waited);
+                    nodes.inPreferredOrder().stream().map(NodeAddress::toString).toList();
+            return createError(SalesException.Kind.NO_NODE, 0, String.join(", ", addresses), waited);
         }
 
-        private SalesException interrupted() {
+        private SalesException restoreInterruptAndCreateError() {
             Thread.currentThread().interrupt();
-            return failure(SalesException.Kind.INTERRUPTED, 0);
+            return createError(SalesException.Kind.INTERRUPTED, 0);
         }
 
-        private SalesException failure(SalesException.Kind kind, int status, String... arguments) {
+        private SalesException createError(SalesException.Kind kind, int status, String... arguments) {
             return new SalesException(kind, mayBeDone ? Outcome.UNKNOWN : Outcome.NOT_DONE, status, arguments);
         }
 
-        private JsonNode body(HttpResponse<byte[]> response) throws SalesException {
+        private JsonNode parseBody(HttpResponse<byte[]> response) throws SalesException {
             try {
                 return json.readTree(response.body());
             } catch (IOException e) {
                 mayBeDone |= request.changes();
-                throw failure(SalesException.Kind.BAD_REPLY, response.statusCode(), target.toString(), "JSON");
+                throw createError(SalesException.Kind.BAD_REPLY, response.statusCode(), target.toString(), "JSON");
             }
         }
 
-        private JsonNode problem(HttpResponse<byte[]> response) {
+        private JsonNode parseProblem(HttpResponse<byte[]> response) {
             try {
                 return json.readTree(response.body());
             } catch (IOException e) {
@@ -428,7 +431,7 @@ final class ClusterHttp {
             }
         }
 
-        private static List<Fault> faults(JsonNode problem) {
+        private static List<Fault> parseFaults(JsonNode problem) {
             List<Fault> faults = new ArrayList<>();
             for (JsonNode fault : problem.path("faults")) {
                 faults.add(new Fault(
@@ -439,7 +442,7 @@ final class ClusterHttp {
             return faults;
         }
 
-        private static String message(JsonNode problem, int status) {
+        private static String extractMessage(JsonNode problem, int status) {
             for (String field : List.of("detail", "title")) {
                 String text = problem.path(field).asText("");
                 if (!text.isBlank()) {

@@ -20,12 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Receives the events of the cluster from one node, as server-sent events. If that node fails, freezes or refuses, the
- * next one continues after the last sale received. {@link #listen} blocks until {@link #close} is called from another
- * thread.
+ * Receives the events of the cluster from one node, as server-sent events. If that node fails, freezes or refuses the
+ * connection, the stream reconnects to the next node and resumes after the last sale received. {@link #listen} blocks
+ * until {@link #close} is called from another thread.
  */
 public final class EventStream implements AutoCloseable {
-    /** The silence after which a node counts as failed; nodes send their state every second. */
+    /** A node counts as failed if it sends nothing for this long. A healthy node sends its state every second. */
     private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
 
     private static final Duration PAUSE = Duration.ofMillis(300);
@@ -52,7 +52,7 @@ public final class EventStream implements AutoCloseable {
     private volatile InputStream openStream;
 
     EventStream(NodeList nodes, String token, Predicate<NodeAddress> maySendSecrets, Trust trust) {
-        this.http = trust.httpClient();
+        this.http = trust.createHttpClient();
         this.nodes = nodes;
         this.token = token;
         this.maySendSecrets = maySendSecrets;
@@ -61,24 +61,26 @@ public final class EventStream implements AutoCloseable {
     /** Receives events on the thread that called {@link #listen}. */
     public interface Listener {
         /**
-         * @param name {@code cluster}, {@code election}, {@code sale} or {@code skipped}
+         * Called for each event.
+         *
+         * @param name the event type: {@code cluster}, {@code election}, {@code sale} or {@code skipped}
          * @return false to stop listening
          */
         boolean onEvent(NodeAddress from, String name, JsonNode data);
 
-        /** Called when this node begins to send events. */
+        /** Called when the stream has connected to a node. */
         default void onConnected(NodeAddress to) {}
 
-        /** Called when this node has stopped sending events; the next one is tried. */
+        /** Called when a node has stopped sending events. The stream then tries the next node. */
         default void onDisconnected(NodeAddress from) {}
 
-        /** Called when the session has no access to sales; all other events continue. */
+        /** Called when the session has no access to sales. All other events are still delivered. */
         default void onSalesRefused() {}
     }
 
     /**
-     * Blocks until the listener returns false or {@link #close} is called. Each event of a node's election is reported
-     * once.
+     * Blocks until the listener returns false or {@link #close} is called. Election events that a node replays after a
+     * reconnection are not reported again.
      */
     public void listen(Listener listener) throws InterruptedException {
         NodeAddress node = nodes.first();
@@ -109,7 +111,7 @@ public final class EventStream implements AutoCloseable {
         }
     }
 
-    /** Opens the stream; returns null if this node refused. */
+    /** Opens the event stream of a node. Returns null if the node refused the request. */
     private InputStream connect(NodeAddress node, Listener listener) throws IOException, InterruptedException {
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(node.resolve("/api/events")).timeout(SILENCE_TIMEOUT);
@@ -129,8 +131,9 @@ public final class EventStream implements AutoCloseable {
         busy = response.statusCode() == 429;
         boolean unknown = token != null && response.statusCode() == 401;
         unauthorizedInARow = unknown ? unauthorizedInARow + 1 : 0;
-        // A follower may not know a session yet that was opened a moment ago.
-        boolean isPermanent = unauthorizedInARow >= MAX_ROUNDS * nodes.inOrder().size();
+        // A follower may not have replicated a new session yet, so status 401 counts as permanent only if it persists.
+        boolean isPermanent =
+                unauthorizedInARow >= MAX_ROUNDS * nodes.inPreferredOrder().size();
         if (token != null && (response.statusCode() == 403 || isPermanent)) {
             token = null;
             listener.onSalesRefused();

@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /**
- * Records the sales of a file in batches. A batch is recorded completely or not at all, and no sale twice, however
- * often the import is repeated. Blocks its caller.
+ * Records the sales of a file in batches. A batch is recorded completely or not at all. No sale is recorded twice,
+ * however often the import is repeated. All calls block until the servers respond.
  */
 public final class Importer implements SaleVisitor<SalesException> {
     private static final int MAX_REJECTED = 10_000;
@@ -40,13 +40,15 @@ public final class Importer implements SaleVisitor<SalesException> {
     private boolean detailsOmitted;
 
     /**
-     * @param importId the id for voiding the whole import later
+     * Creates an importer for one file.
+     *
+     * @param importId the id with which the whole import can be voided later
      * @param file the file name to show to users
-     * @param skipBad true to leave out lines that the server rejects, false to stop there
-     * @param duplicates the sales that the servers have already
-     * @param includeSimilar whether to record sales that look like others
+     * @param skipBad true to skip lines that the server rejects, false to stop at the first rejected batch
+     * @param duplicates knows which sales the servers have already recorded
+     * @param includeSimilar whether to record a sale even if it looks like one that is already recorded
      * @param onSkippedLine receives every line that is left out, in the order of the file
-     * @param progress receives the number of further rows that have been processed
+     * @param progress is called with the number of rows processed since its previous call
      */
     public Importer(
             SalesClient client,
@@ -68,7 +70,7 @@ public final class Importer implements SaleVisitor<SalesException> {
     }
 
     @Override
-    public void sale(SaleRow row) throws SalesException {
+    public void onSale(SaleRow row) throws SalesException {
         Optional<SaleRow> one = duplicates.toRecord(row, includeSimilar);
         if (one.isEmpty()) {
             repeated++;
@@ -82,7 +84,7 @@ public final class Importer implements SaleVisitor<SalesException> {
     }
 
     @Override
-    public void bad(BadLine line) {
+    public void onInvalidLine(BadLine line) {
         unreported.add(line);
         if (unreported.size() == SaleBatch.SIZE) {
             reportBadLines();
@@ -96,7 +98,7 @@ public final class Importer implements SaleVisitor<SalesException> {
     }
 
     /**
-     * Sends the remaining sales; must be called after the last line.
+     * Sends the buffered sales. Call this after the last line.
      *
      * @throws SalesException if the import must stop; sales recorded before stay recorded
      */
@@ -117,22 +119,26 @@ public final class Importer implements SaleVisitor<SalesException> {
             try {
                 Receipt receipt = client.sellAll(new SaleBatch(remaining), importId, file);
 
-                int already = receipt.recordedBefore(remaining.size());
+                int already = receipt.countAlreadyRecorded(remaining.size());
                 repeated += already;
                 recorded += remaining.size() - already;
                 return;
             } catch (SalesException e) {
-                remaining = rowsToResend(remaining, e);
+                remaining = handleRejectedBatch(remaining, e);
             }
         }
     }
 
     /**
-     * Returns the rows of a rejected batch to send again, perhaps in an older format. Throws if the import must stop.
+     * Handles a rejected batch and returns the rows to send again, in an older format if a server needs that. A batch
+     * that is too large is split and sent here.
+     *
+     * @throws SalesException if the import must stop
      */
-    private List<SaleRow> rowsToResend(List<SaleRow> rows, SalesException e) throws SalesException {
+    private List<SaleRow> handleRejectedBatch(List<SaleRow> rows, SalesException e) throws SalesException {
         boolean unknownField = e.reason().equals("unknown-field");
-        if (unknownField && importId != null) { // the first release does not group sales into imports
+        if (unknownField && importId != null) {
+            // Servers of the first release do not know import ids, so retry without one.
             importId = null;
             return rows;
         }
@@ -142,17 +148,18 @@ public final class Importer implements SaleVisitor<SalesException> {
         }
         if (unknownField) {
             String why = "a server is too old to record returns: upgrade every node";
-            throw e.as(e.kind(), "old-node", List.of(why));
+            throw e.withKind(e.kind(), "old-node", List.of(why));
         }
-        if (e.reason().equals("too-large") && rows.size() > 1) { // the server's limit is in bytes
+        if (e.reason().equals("too-large") && rows.size() > 1) {
+            // The server limits the size of a request in bytes, so send the batch in two halves.
             send(rows.subList(0, rows.size() / 2));
             send(rows.subList(rows.size() / 2, rows.size()));
             return List.of();
         }
-        return withoutRejected(rows, e);
+        return removeRejectedRows(rows, e);
     }
 
-    private List<SaleRow> withoutRejected(List<SaleRow> rows, SalesException e) throws SalesException {
+    private List<SaleRow> removeRejectedRows(List<SaleRow> rows, SalesException e) throws SalesException {
         List<BadLine> faults = toBadLines(rows, e);
         unreported.addAll(faults);
         rejectedCount += faults.size();

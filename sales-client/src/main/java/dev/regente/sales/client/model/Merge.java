@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class Merge {
     private static final int PAGE = 500;
 
-    /** The most sales of one day that are kept in memory. */
+    /** The maximum number of sales of one day that are kept in memory. */
     private static final int MAX_KNOWN = 200_000;
 
     /** The number of sales per batch. It fits into one request even if all texts have their maximum length. */
@@ -73,7 +73,7 @@ public final class Merge {
      *
      * @param file the file name to show to users
      * @param dryRun true to count the missing sales without sending them
-     * @param differences receives the lines that a person must look at
+     * @param differences receives the lines that conflict with a recorded sale or that the server rejects
      */
     public Merge(SalesClient client, String file, boolean dryRun, Consumer<BadLine> differences) {
         this.client = client;
@@ -106,10 +106,13 @@ public final class Merge {
         }
     }
 
-    /** Returns the recorded sale with the id of a row, if it is of the same day; else null. */
+    /**
+     * Returns the recorded sale that has the id of {@code row}, or null if the row's day has no such sale. Fetches the
+     * sales of that day first if necessary.
+     */
     private RecordedSale lookUp(SaleRow row) throws SalesException {
         if (!row.date().equals(day)) {
-            fetch(row.date());
+            loadSalesOfDay(row.date());
         }
         RecordedSale sale = known.get(row.id());
         return sale != null || known.size() < MAX_KNOWN
@@ -117,7 +120,7 @@ public final class Merge {
                 : client.find("/api/sales/" + row.id()).map(RecordedSale::of).orElse(null);
     }
 
-    private void fetch(String date) throws SalesException {
+    private void loadSalesOfDay(String date) throws SalesException {
         day = date;
         known.clear();
         SalesQuery query = new SalesQuery(date, date, null, null, null, null, PAGE, null);
@@ -128,12 +131,12 @@ public final class Merge {
         }
     }
 
-    /** Sends the remaining sales; must be called after the last line. */
+    /** Sends the buffered sales. Call this after the last line. */
     public void flush() throws SalesException {
         while (!dryRun && !batch.isEmpty()) {
             try {
                 Receipt receipt = client.sellAll(new SaleBatch(List.copyOf(batch)), importId, file);
-                int already = receipt.recordedBefore(batch.size());
+                int already = receipt.countAlreadyRecorded(batch.size());
                 present += already;
                 recorded += batch.size() - already;
                 batch.clear();
@@ -162,7 +165,7 @@ public final class Merge {
         differences.accept(new BadLine(row.line(), reason, detail, row.text(), row.id()));
     }
 
-    /** Returns the number of sales that were recorded, or that would be after a dry run. */
+    /** Returns the number of sales that were recorded. In a dry run, it is the number that would have been recorded. */
     public int recorded() {
         return recorded;
     }
@@ -172,7 +175,7 @@ public final class Merge {
         return present;
     }
 
-    /** Returns the number of voided sales that the servers lack; they are left out. */
+    /** Returns the number of voided sales in the file that the servers do not have. These sales are not recorded. */
     public int voided() {
         return voided;
     }

@@ -9,8 +9,8 @@ import java.util.Locale;
  * because comparing addresses decides whether a session may be sent to a node.
  *
  * @param scheme {@code http} or {@code https}
- * @param host lower case; an IPv6 literal keeps its brackets
- * @param port 1 to 65535
+ * @param host the host name in lower case; an IPv6 literal keeps its brackets
+ * @param port the port, from 1 to 65535
  */
 public record NodeAddress(String scheme, String host, int port) {
     private static final int TEXT_LIMIT = 300;
@@ -18,7 +18,7 @@ public record NodeAddress(String scheme, String host, int port) {
     /**
      * Parses {@code http://host:port}, {@code https://host} or plain {@code host:port}, which means http.
      *
-     * @throws IllegalArgumentException with a message of one line for any other text
+     * @throws IllegalArgumentException if the text has any other form
      */
     public static NodeAddress parse(String text) {
         String trimmed = text.trim();
@@ -45,9 +45,9 @@ public record NodeAddress(String scheme, String host, int port) {
     }
 
     /**
-     * Returns the node of a URI, whose path is ignored.
+     * Returns the node address of a URI, ignoring its path.
      *
-     * @throws IllegalArgumentException if it is not http or https, has no host, or contains a user name
+     * @throws IllegalArgumentException if the URI is not http or https, has no host, or contains a user name
      */
     public static NodeAddress of(URI uri) {
         String scheme = uri.getScheme() == null ? "" : uri.getScheme().toLowerCase(Locale.ROOT);
@@ -64,7 +64,9 @@ public record NodeAddress(String scheme, String host, int port) {
         return URI.create(this + path);
     }
 
-    /** Returns whether others can read what is sent to this node: plain HTTP to another machine. */
+    /**
+     * Returns whether others can read what is sent to this node, which is the case for plain HTTP to another machine.
+     */
     public boolean isReadableByOthers() {
         return scheme.equals("http") && !isLoopback();
     }

@@ -30,8 +30,8 @@ public final class NodeList {
         encryptedOnly = nodes.stream().allMatch(node -> node.scheme().equals("https"));
     }
 
-    /** Returns all nodes, beginning with the last known coordinator. */
-    public synchronized List<NodeAddress> inOrder() {
+    /** Returns all nodes, beginning with the last known coordinator (the cluster's leader). */
+    public synchronized List<NodeAddress> inPreferredOrder() {
         List<NodeAddress> order = new ArrayList<>(known);
         if (coordinator != null) {
             order.remove(coordinator);
@@ -42,7 +42,7 @@ public final class NodeList {
 
     /** Returns the node to which a request is sent first. */
     public synchronized NodeAddress first() {
-        return inOrder().get(0);
+        return inPreferredOrder().get(0);
     }
 
     /**
@@ -67,8 +67,8 @@ public final class NodeList {
     }
 
     /**
-     * Adds members reported by a known node. If the user named only HTTPS nodes, no plain HTTP node is added: a report
-     * must not lower the security that the user chose.
+     * Adds members reported by a known node. If the user named only HTTPS nodes, no plain HTTP node is added: a
+     * server's member list must not lower the security that the user chose.
      */
     public synchronized void addMembers(Collection<NodeAddress> members) {
         for (NodeAddress member : members) {

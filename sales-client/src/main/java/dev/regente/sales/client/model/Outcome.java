@@ -2,7 +2,7 @@ package dev.regente.sales.client.model;
 
 import java.util.Locale;
 
-/** What is known about an operation that failed. */
+/** Tells whether an operation that failed may nevertheless have taken effect. */
 public enum Outcome {
     /** The operation was not carried out and will not be. */
     NOT_DONE,
@@ -10,7 +10,7 @@ public enum Outcome {
     UNKNOWN;
 
     /** Returns the name of this outcome in problem details and in JSON output. */
-    public String word() {
+    public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

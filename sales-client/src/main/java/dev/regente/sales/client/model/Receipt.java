@@ -5,12 +5,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 /**
  * The server's confirmation that a sale, or a batch of sales, is recorded.
  *
- * @param repeated whether an earlier attempt had already recorded it
+ * @param repeated whether an earlier attempt had already recorded the sale or batch
  * @param sale the server's response: the sale or, for a batch, the number of new sales
  */
 public record Receipt(boolean repeated, JsonNode sale) {
     /** Returns how many sales of a batch were already recorded. If the whole batch is a retry, all of them were. */
-    int recordedBefore(int batchSize) {
+    int countAlreadyRecorded(int batchSize) {
         return repeated ? batchSize : sale.path("repeated").asInt();
     }
 }

@@ -54,7 +54,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
         return new ReportQuery(kind, null, null, null, null, null);
     }
 
-    String path() {
+    String toRequestPath() {
         return new Query("/api/reports/" + kind.word())
                 .with(kind == Kind.SELLER ? "cpf" : "seller", cpf)
                 .with("store", store)

@@ -22,7 +22,7 @@ record Request(String method, String path, JsonNode body, String token, boolean 
         return new Request("POST", path, body, token, true, false);
     }
 
-    static Request sale(String path, JsonNode body, String token) {
+    static Request recordSales(String path, JsonNode body, String token) {
         return new Request("POST", path, body, token, true, true);
     }
 

@@ -6,14 +6,16 @@ import java.time.Duration;
  * The deadline, timeout and backoff with which a client retries a request.
  *
  * @param deadline the time from the first attempt until the request fails
- * @param attempt how long one node may take to respond before the next one is tried; a frozen node costs this much
- * @param firstPause the maximum pause after the first round of failures; doubled each round
+ * @param attempt how long one node may take to respond before the next node is tried; a frozen node delays a request by
+ *     this time
+ * @param firstPause the maximum pause after every node has failed once, which is called a round; the maximum doubles
+ *     with each further round
  * @param longestPause the upper limit of the pause
  */
 public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPause, Duration longestPause) {
     /**
-     * Creates a policy with three seconds for an attempt (a password check may take one) and pauses from 4 to 250
-     * milliseconds.
+     * Creates a policy with a timeout of three seconds per attempt (a password check alone may take one second) and
+     * pauses from 4 to 250 milliseconds.
      */
     public static RetryPolicy until(Duration deadline) {
         return new RetryPolicy(deadline, Duration.ofSeconds(3), Duration.ofMillis(4), Duration.ofMillis(250));
@@ -25,8 +27,8 @@ public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPau
         return quarter.compareTo(attempt) < 0 ? quarter : attempt;
     }
 
-    /** Returns the maximum pause after a round of failures, counted from zero. */
-    Duration pauseAfter(int round) {
+    /** Returns the maximum pause after the given round of failures. The first round is 0. */
+    Duration maxPauseAfter(int round) {
         Duration grown = firstPause.multipliedBy(1L << Math.min(round, 20));
         return grown.compareTo(longestPause) < 0 ? grown : longestPause;
     }

@@ -6,8 +6,8 @@ import java.util.UUID;
 /**
  * A sale to record. Amount and date are sent as typed: the server validates them.
  *
- * @param id chosen by this client; a repeat with the same id is the same sale
- * @param date in ISO format, or null for the current date of the server
+ * @param id the id, chosen by the client; the server treats a retry with the same id as the same sale
+ * @param date the date in ISO format, or null for the current date of the server
  * @param details the optional fields
  */
 public record Sale(UUID id, String store, String amount, String date, SaleDetails details) {
@@ -16,7 +16,7 @@ public record Sale(UUID id, String store, String amount, String date, SaleDetail
         this(id, store, amount, date, SaleDetails.NONE);
     }
 
-    /** Creates a sale of today. */
+    /** Creates a sale that the server dates today. */
     public static Sale today(UUID id, String store, String amount) {
         return new Sale(id, store, amount, null);
     }

@@ -57,7 +57,7 @@ public final class SalesClient {
         http.setListener(listener);
     }
 
-    /** Continues with a session opened earlier; null for none. */
+    /** Continues with a session that was opened earlier. Passing null clears the session. */
     public void resume(Session earlier) {
         session = earlier;
     }
@@ -69,16 +69,16 @@ public final class SalesClient {
 
     /** Returns the known nodes. */
     public List<NodeAddress> nodes() {
-        return nodes.inOrder();
+        return nodes.inPreferredOrder();
     }
 
     /**
      * Opens a session and discovers the other nodes of the cluster.
      *
-     * @param password not stored
+     * @param password the user's password, which this client does not store
      */
     public Session login(String cpf, String password) throws SalesException {
-        ObjectNode body = object().put("cpf", cpf).put("password", password);
+        ObjectNode body = newJsonObject().put("cpf", cpf).put("password", password);
         // If a lost response leads to a second session, the unused one expires.
         JsonNode answer = http.send(new Request("POST", "/api/session", body, null, false, false))
                 .body();
@@ -93,9 +93,9 @@ public final class SalesClient {
         return session;
     }
 
-    /** Ends the session at the server. This client forgets it even if that fails. */
+    /** Ends the session at the server. This client forgets the session even if the request fails. */
     public void logOut() throws SalesException {
-        String token = token();
+        String token = requireToken();
         session = null;
         http.send(new Request("DELETE", "/api/session", null, token, false, false));
     }
@@ -109,20 +109,21 @@ public final class SalesClient {
         }
     }
 
+    /** Fetches all stores from the server. */
     public List<Place> stores() throws SalesException {
-        return places("/api/stores", "stores");
+        return fetchPlaces("/api/stores", "stores");
     }
 
-    public List<Place> chains() throws SalesException {
-        return places("/api/chains", "chains");
+    public List<Place> fetchChains() throws SalesException {
+        return fetchPlaces("/api/chains", "chains");
     }
 
-    /** Returns all sellers; their ids are their CPFs. Managers only. */
+    /** Fetches all sellers. Their ids are their CPFs (Brazilian taxpayer numbers). Managers only. */
     public List<Place> sellers() throws SalesException {
-        return places("/api/users?role=seller", "users");
+        return fetchPlaces("/api/users?role=seller", "users");
     }
 
-    private List<Place> places(String path, String field) throws SalesException {
+    private List<Place> fetchPlaces(String path, String field) throws SalesException {
         JsonNode answer = get(path);
         JsonNode list = answer.isArray() ? answer : answer.path(field);
         List<Place> found = new ArrayList<>();
@@ -138,7 +139,8 @@ public final class SalesClient {
     /** Records a sale. If the outcome is unknown, it is safe to call this again with the same sale. */
     public Receipt sell(Sale sale) throws SalesException {
         SaleDetails details = sale.details();
-        ObjectNode body = object().put("id", sale.id().toString())
+        ObjectNode body = newJsonObject()
+                .put("id", sale.id().toString())
                 .put("store", sale.store())
                 .put("amount", sale.amount())
                 .put("date", sale.date())
@@ -147,35 +149,40 @@ public final class SalesClient {
                 .put("payment", details.payment())
                 .put("customer", details.customer())
                 .removeNulls();
-        ClusterHttp.Reply reply = http.send(Request.sale("/api/sales", body, token()));
+        ClusterHttp.Reply reply = http.send(Request.recordSales("/api/sales", body, requireToken()));
         return new Receipt(reply.status() == 200, reply.body());
     }
 
     /**
-     * Records a batch of sales, all or none. Repeating a batch with the same id records nothing twice. A refusal lists
-     * the errors. A batch counts as repeated only if it was recorded before this call.
+     * Records a batch of sales, all or none. Repeating a batch with the same id records nothing twice. If the server
+     * rejects the batch, the exception lists the error of each rejected sale. A batch counts as repeated only if it was
+     * recorded before this call.
      *
-     * @param importId the id of the import that they belong to, which can be voided as a whole; null for none
-     * @param file the file name to show to users; null for none
+     * @param importId the id of the import that the sales belong to, which can later be voided as a whole, or null
+     * @param file the file name to show to users, or null
      */
     public Receipt sellAll(SaleBatch batch, UUID importId, String file) throws SalesException {
-        ObjectNode body = object().put("id", batch.id().toString());
+        ObjectNode body = newJsonObject().put("id", batch.id().toString());
         if (importId != null) {
             body.put("import", importId.toString()).put("file", file);
         }
         body.putPOJO("sales", batch.fields());
-        ClusterHttp.Reply reply = http.send(Request.sale("/api/batches", body, token()));
-        // after a lost response, the recorded batch is most likely the one just sent
+        ClusterHttp.Reply reply = http.send(Request.recordSales("/api/batches", body, requireToken()));
+        // If the response to an earlier attempt was lost, that attempt most likely recorded the batch, so it does not
+        // count as repeated.
         return new Receipt(reply.status() == 200 && !reply.lostBefore(), reply.body());
     }
 
-    /** Returns a page of sales, the latest first; its {@code next} is the beginning of the next page, or null. */
+    /**
+     * Returns a page of sales, newest first. Its field {@code next} is the cursor for the next page, or null on the
+     * last page.
+     */
     public JsonNode sales(SalesQuery query) throws SalesException {
-        return get(query.path());
+        return get(query.toRequestPath());
     }
 
     /** Returns the latest entries of the audit trail; managers only. */
-    public JsonNode audit(int limit) throws SalesException {
+    public JsonNode fetchAuditTrail(int limit) throws SalesException {
         return get("/api/audit?limit=" + limit);
     }
 
@@ -183,33 +190,37 @@ public final class SalesClient {
     public JsonNode changePassword(String current, String next) throws SalesException {
         try {
             return post(
-                    "/api/session/password", object().put("current", current).put("password", next));
+                    "/api/session/password",
+                    newJsonObject().put("current", current).put("password", next));
         } catch (SalesException e) {
             // The server's message blames the CPF or the password, but here only the password can be wrong.
             throw e.reason().equals(SalesException.WRONG_LOGIN)
-                    ? e.as(SalesException.Kind.WRONG_PASSWORD, e.reason(), List.of())
+                    ? e.withKind(SalesException.Kind.WRONG_PASSWORD, e.reason(), List.of())
                     : e;
         }
     }
 
-    /** Creates a chain; a repeat with the same id creates no second one. Managers only. */
+    /** Creates a chain of stores. A retry with the same id does not create a second chain. Managers only. */
     public JsonNode addChain(String id, String name) throws SalesException {
-        return post("/api/chains", object().put("id", id).put("name", name));
+        return post("/api/chains", newJsonObject().put("id", id).put("name", name));
     }
 
-    /** Creates a store; a repeat with the same id creates no second one. Managers only. */
+    /** Creates a store. A retry with the same id does not create a second store. Managers only. */
     public JsonNode addStore(String id, String name, String cnpj, String chain) throws SalesException {
-        ObjectNode body =
-                object().put("id", id).put("name", name).put("cnpj", cnpj).put("chain", chain);
+        ObjectNode body = newJsonObject()
+                .put("id", id)
+                .put("name", name)
+                .put("cnpj", cnpj)
+                .put("chain", chain);
         return post("/api/stores", body);
     }
 
     /** Returns a recorded sale from the coordinator. */
-    public JsonNode sale(String id) throws SalesException {
-        return get("/api/sales/" + encoded(id));
+    public JsonNode fetchSale(String id) throws SalesException {
+        return get("/api/sales/" + urlEncode(id));
     }
 
-    private static String encoded(String id) {
+    private static String urlEncode(String id) {
         return URLEncoder.encode(id, StandardCharsets.UTF_8);
     }
 
@@ -222,7 +233,7 @@ public final class SalesClient {
             return Optional.of(get(path));
         } catch (SalesException e) {
             if (e.status() == 403 || e.reason().equals("no-such-route")) {
-                return Optional.of(object());
+                return Optional.of(newJsonObject());
             }
             if (e.status() == 404) {
                 return Optional.empty();
@@ -233,47 +244,48 @@ public final class SalesClient {
 
     /** Voids a sale; managers only. */
     public JsonNode voidSale(String id, String reason) throws SalesException {
-        return post("/api/sales/" + encoded(id) + "/void", object().put("reason", reason));
+        return post("/api/sales/" + urlEncode(id) + "/void", newJsonObject().put("reason", reason));
     }
 
     /** Returns the latest imports; managers only. */
-    public JsonNode imports() throws SalesException {
+    public JsonNode fetchImports() throws SalesException {
         return get("/api/imports");
     }
 
     /**
-     * Voids or restores all sales of an import; managers only. The server changes some of them with each request: if
-     * this fails halfway, calling it again changes the rest.
+     * Voids or restores all sales of an import; managers only. The server changes a limited number of sales per
+     * request. If this method fails halfway, calling it again changes the remaining sales.
      *
      * @param restore true to restore the sales, false to void them
      * @param alike whether to restore sales even if they have since been imported again
      * @return the number of changed sales
      */
     public int changeImport(String id, String reason, boolean restore, boolean alike) throws SalesException {
-        String path = "/api/imports/" + encoded(id) + (restore ? "/restore" : "/void");
+        String path = "/api/imports/" + urlEncode(id) + (restore ? "/restore" : "/void");
         int changed = 0;
         JsonNode answer;
         do {
-            ObjectNode body = object().put("reason", reason);
+            ObjectNode body = newJsonObject().put("reason", reason);
             answer = post(path, alike ? body.put("alike", true) : body);
             changed += answer.path("changed").asInt();
         } while (answer.path("more").asBoolean());
         return changed;
     }
 
-    /** Returns the response of {@code GET /api/reports/...}. */
+    /** Fetches a report and returns the response of {@code GET /api/reports/...}. */
     public JsonNode report(ReportQuery query) throws SalesException {
-        return get(query.path());
+        return get(query.toRequestPath());
     }
 
     /** Creates an account for a seller; needs no session. */
     public JsonNode signUp(String cpf, String name, int birthYear, String password) throws SalesException {
-        return http.send(Request.write("/api/users", user(cpf, name, birthYear, password, "seller"), null))
+        return http.send(Request.write("/api/users", buildUserBody(cpf, name, birthYear, password, "seller"), null))
                 .body();
     }
 
-    private static ObjectNode user(String cpf, String name, int birthYear, String password, String role) {
-        return object().put("cpf", cpf)
+    private static ObjectNode buildUserBody(String cpf, String name, int birthYear, String password, String role) {
+        return newJsonObject()
+                .put("cpf", cpf)
                 .put("name", name)
                 .put("birthYear", birthYear)
                 .put("password", password)
@@ -283,17 +295,19 @@ public final class SalesClient {
     /** Creates an account; managers only. */
     public JsonNode addUser(String cpf, String name, int birthYear, String password, String role)
             throws SalesException {
-        return post("/api/users", user(cpf, name, birthYear, password, role));
+        return post("/api/users", buildUserBody(cpf, name, birthYear, password, role));
     }
 
-    /** Sets the password of another user; also unlocks the account, or opens a closed one; managers only. */
+    /**
+     * Sets the password of another user. This also unlocks a locked account and reopens a closed one. Managers only.
+     */
     public JsonNode resetPassword(String cpf, String password) throws SalesException {
-        return post("/api/users/" + cpf + "/password", object().put("password", password));
+        return post("/api/users/" + cpf + "/password", newJsonObject().put("password", password));
     }
 
-    /** Closes an account: its logins end, its sales stay; managers only. */
+    /** Closes an account. Its sessions end, but its sales are kept. Managers only. */
     public JsonNode closeUser(String cpf) throws SalesException {
-        return post("/api/users/" + cpf + "/close", object());
+        return post("/api/users/" + cpf + "/close", newJsonObject());
     }
 
     /**
@@ -304,7 +318,7 @@ public final class SalesClient {
     public List<NodeStatus> status() throws SalesException {
         discoverNodes();
         List<NodeStatus> views = new ArrayList<>();
-        for (NodeAddress node : nodes.inOrder()) {
+        for (NodeAddress node : nodes.inPreferredOrder()) {
             try {
                 views.add(new NodeStatus(node, clusterAt(node, STATUS_TIMEOUT), null));
             } catch (IOException e) {
@@ -320,7 +334,7 @@ public final class SalesClient {
     /**
      * Opens the stream of cluster events. It includes sales if {@code withSales} is set and the session is a manager's.
      */
-    public EventStream events(boolean withSales) {
+    public EventStream openEventStream(boolean withSales) {
         return new EventStream(
                 nodes, withSales && session != null ? session.token() : null, http::maySendSecrets, trust);
     }
@@ -340,7 +354,7 @@ public final class SalesClient {
      *
      * @param path the path and query
      * @return empty if the node has no such resource
-     * @throws IOException if the node gives no other response within {@code timeout}
+     * @throws IOException if the node responds with another error, or not within {@code timeout}
      */
     public Optional<JsonNode> copyAt(NodeAddress node, String path, Duration timeout)
             throws IOException, InterruptedException, SalesException {
@@ -348,21 +362,21 @@ public final class SalesClient {
             throw new IllegalArgumentException(node + " is not a known node");
         }
         try {
-            return Optional.of(http.get(node, path, token(), timeout));
+            return Optional.of(http.get(node, path, requireToken(), timeout));
         } catch (FileNotFoundException e) {
             return Optional.empty();
         }
     }
 
     private JsonNode get(String path) throws SalesException {
-        return http.send(Request.read(path, token())).body();
+        return http.send(Request.read(path, requireToken())).body();
     }
 
     private JsonNode post(String path, JsonNode body) throws SalesException {
-        return http.send(Request.write(path, body, token())).body();
+        return http.send(Request.write(path, body, requireToken())).body();
     }
 
-    private String token() throws SalesException {
+    private String requireToken() throws SalesException {
         Session current = session;
         if (current == null) {
             throw SalesException.notDone(SalesException.Kind.NO_SESSION);
@@ -370,7 +384,7 @@ public final class SalesClient {
         return current.token();
     }
 
-    private static ObjectNode object() {
+    private static ObjectNode newJsonObject() {
         return JsonNodeFactory.instance.objectNode();
     }
 }

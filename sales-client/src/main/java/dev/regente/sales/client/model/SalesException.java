@@ -6,14 +6,18 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Thrown when an operation failed or was refused; says whether it may have been carried out. The view shows kind and
- * arguments in the user's language; the exception's own message is for logs.
+ * Thrown when an operation failed or was refused. {@link #outcome} tells whether the operation may still have been
+ * carried out. The view formats the kind and the arguments in the user's language; the exception's own message is only
+ * for logs.
  */
 public final class SalesException extends Exception {
-    /** The server's reason for a wrong password, which does not concern the session. */
+    /** The server's reason for a wrong password. It does not mean that the session has ended. */
     public static final String WRONG_LOGIN = "wrong-login";
 
-    /** The reasons for a failure. Each has a message in the view's bundles, and lists its arguments here. */
+    /**
+     * The reasons for a failure. Each has a message in the view's resource bundles, whose arguments are listed in the
+     * comments below.
+     */
     public enum Kind {
         /** A server refused the request. Arguments: the server's message, whose key is the reason. */
         REFUSED,
@@ -103,7 +107,7 @@ public final class SalesException extends Exception {
      * @param reason the key of the message that is the last argument, for translation; empty if there is none
      */
     SalesException(Kind kind, Outcome outcome, int status, String reason, List<String> arguments, List<Fault> faults) {
-        super(kind + " " + outcome.word() + (status == 0 ? "" : " " + status) + " " + String.join(", ", arguments));
+        super(kind + " " + outcome.code() + (status == 0 ? "" : " " + status) + " " + String.join(", ", arguments));
         this.kind = kind;
         this.outcome = outcome;
         this.status = status;
@@ -112,7 +116,7 @@ public final class SalesException extends Exception {
         this.faults = List.copyOf(faults);
     }
 
-    /** Creates a failure of an operation that was not carried out. */
+    /** Creates the exception for an operation that was not carried out. */
     public static SalesException notDone(Kind kind, String... arguments) {
         return new SalesException(kind, Outcome.NOT_DONE, 0, arguments);
     }
@@ -126,17 +130,17 @@ public final class SalesException extends Exception {
         return notDone(Kind.INTERRUPTED);
     }
 
-    /** Creates a failure of a file that cannot be read or written. */
+    /** Creates the exception for a file that cannot be read or written. */
     public static SalesException unusableFile(Path file, IOException why) {
         return notDone(Kind.FILE, file.toString(), SafeText.of(String.valueOf(why.getMessage())));
     }
 
-    /** Returns a failure of another kind, with the outcome and status of this one. */
-    public SalesException as(Kind other, String... otherArguments) {
-        return as(other, "", List.of(otherArguments));
+    /** Returns a copy with a different kind and different arguments, but the same outcome and status. */
+    public SalesException withKind(Kind other, String... otherArguments) {
+        return withKind(other, "", List.of(otherArguments));
     }
 
-    SalesException as(Kind other, String otherReason, List<String> otherArguments) {
+    SalesException withKind(Kind other, String otherReason, List<String> otherArguments) {
         return new SalesException(other, outcome, status, otherReason, otherArguments, List.of());
     }
 
@@ -157,7 +161,7 @@ public final class SalesException extends Exception {
         return reason;
     }
 
-    /** Returns the errors of the single sales in a batch; empty for all other requests. */
+    /** Returns the errors of the individual sales in a rejected batch. The list is empty for all other requests. */
     public List<Fault> faults() {
         return faults;
     }

@@ -3,7 +3,8 @@ package dev.regente.sales.client.model;
 /**
  * A request for one page of sales. A null filter matches all sales.
  *
- * @param after the beginning of the page: {@code next} of the previous one, or null for the latest sales
+ * @param after the cursor at which the page begins: the field {@code next} of the previous page, or null for the first
+ *     page
  */
 public record SalesQuery(
         String from, String to, String seller, String store, String chain, Boolean voided, int limit, String after) {
@@ -12,7 +13,7 @@ public record SalesQuery(
         return new SalesQuery(from, to, seller, store, chain, voided, limit, next);
     }
 
-    String path() {
+    String toRequestPath() {
         return new Query("/api/sales")
                 .with("from", from)
                 .with("to", to)

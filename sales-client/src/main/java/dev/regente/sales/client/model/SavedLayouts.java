@@ -17,8 +17,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * Stores import layouts: the answers that a user saved for all files with the same headings. Each layout is one JSON
- * file, which is replaced atomically.
+ * Stores import layouts: the import options ({@link Answers}) that a user saved for all files with the same headings.
+ * Each layout is one JSON file, which is replaced atomically.
  */
 public record SavedLayouts(Path directory) {
     private static final int MAX_BYTES = 1 << 20;
@@ -31,9 +31,9 @@ public record SavedLayouts(Path directory) {
     }
 
     /** Returns the file for these headings. Case, accents, spacing and empty columns at the end do not matter. */
-    public Path file(List<String> headings) {
+    public Path pathFor(List<String> headings) {
         String key = headings.stream()
-                .map(Answers::key)
+                .map(Answers::comparisonKey)
                 .collect(Collectors.joining("\n"))
                 .stripTrailing();
         return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");
@@ -41,7 +41,7 @@ public record SavedLayouts(Path directory) {
 
     /** Returns the answers for these headings, if there are any. */
     public Optional<Answers> find(List<String> headings) throws SalesException {
-        Path file = file(headings);
+        Path file = pathFor(headings);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -64,21 +64,21 @@ public record SavedLayouts(Path directory) {
             Path fresh = Files.createTempFile(Files.createDirectories(directory), ".layout", ".tmp");
             try {
                 Files.write(fresh, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(layout));
-                Files.move(fresh, file(headings), StandardCopyOption.ATOMIC_MOVE);
+                Files.move(fresh, pathFor(headings), StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(fresh);
             }
         } catch (IOException e) {
-            throw SalesException.unusableFile(file(headings), e);
+            throw SalesException.unusableFile(pathFor(headings), e);
         }
     }
 
     /** Deletes the answers for these headings, and returns whether there were any. */
-    public boolean forget(List<String> headings) throws SalesException {
+    public boolean delete(List<String> headings) throws SalesException {
         try {
-            return Files.deleteIfExists(file(headings));
+            return Files.deleteIfExists(pathFor(headings));
         } catch (IOException e) {
-            throw SalesException.unusableFile(file(headings), e);
+            throw SalesException.unusableFile(pathFor(headings), e);
         }
     }
 }

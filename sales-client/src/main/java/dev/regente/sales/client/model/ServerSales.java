@@ -33,13 +33,13 @@ public record ServerSales(SalesClient client, IntConsumer progress) implements R
         SalesQuery query = new SalesQuery(from.toString(), to.toString(), null, store, null, null, PAGE, null);
         while (query != null) {
             JsonNode page = client.sales(query);
-            page.path("sales").forEach(sale -> each.accept(recorded(sale)));
+            page.path("sales").forEach(sale -> each.accept(parseRecordedSale(sale)));
             progress.accept(page.path("sales").size());
             query = page.hasNonNull("next") ? query.after(page.path("next").asText()) : null;
         }
     }
 
-    private static Recorded recorded(JsonNode sale) {
+    private static Recorded parseRecordedSale(JsonNode sale) {
         return new Recorded(
                 sale.path("id").asText(),
                 sale.path("date").asText(),

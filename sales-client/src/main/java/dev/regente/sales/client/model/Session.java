@@ -3,12 +3,12 @@ package dev.regente.sales.client.model;
 /**
  * The session of the logged-in user.
  *
- * @param token the secret that proves the login; never shown
+ * @param token the secret that authenticates requests, which must never be shown or logged
  * @param name the user's name
  * @param role {@code seller} or {@code manager}
  */
 public record Session(String token, String name, String role) {
-    public boolean manager() {
+    public boolean isManager() {
         return role.equals("manager");
     }
 

@@ -89,7 +89,7 @@ public final class SessionFile {
                     token, saved.path("name").asText(""), saved.path("role").asText(""));
             return Optional.of(new Saved(session, nodes));
         } catch (IOException | IllegalArgumentException e) {
-            throw unusable(e);
+            throw createUnusableError(e);
         }
     }
 
@@ -102,7 +102,7 @@ public final class SessionFile {
         nodes.forEach(address -> node.withArray("servers").add(address.toString()));
         try {
             Files.createDirectories(file.getParent());
-            Path fresh = createPrivate(file.getParent());
+            Path fresh = createPrivateFile(file.getParent());
             try {
                 Files.write(fresh, json.writeValueAsBytes(node));
                 replaceFile(fresh);
@@ -110,7 +110,7 @@ public final class SessionFile {
                 Files.deleteIfExists(fresh);
             }
         } catch (IOException e) {
-            throw unusable(e);
+            throw createUnusableError(e);
         }
     }
 
@@ -119,11 +119,11 @@ public final class SessionFile {
         try {
             Files.deleteIfExists(file);
         } catch (IOException e) {
-            throw unusable(e);
+            throw createUnusableError(e);
         }
     }
 
-    private static Path createPrivate(Path directory) throws IOException {
+    private static Path createPrivateFile(Path directory) throws IOException {
         if (Files.getFileAttributeView(directory, PosixFileAttributeView.class) != null) {
             return Files.createTempFile(
                     directory,
@@ -153,7 +153,7 @@ public final class SessionFile {
         }
     }
 
-    private SalesException unusable(Exception e) {
+    private SalesException createUnusableError(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         boolean damaged = e instanceof JsonProcessingException;
         String reason = damaged ? "it is damaged: delete it and log in again" : SafeText.of(message);

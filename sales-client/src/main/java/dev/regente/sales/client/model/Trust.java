@@ -41,9 +41,9 @@ public record Trust(SSLContext context) {
     }
 
     /**
-     * Returns the authorities whose certificates are in this file, in PEM, and no others.
+     * Returns an instance that trusts only the authorities whose certificates are in the given PEM file.
      *
-     * @throws IllegalArgumentException with a message of one line, if the file cannot be read or has no certificate
+     * @throws IllegalArgumentException if the file cannot be read or has no certificate
      */
     public static Trust ofFile(Path file) {
         try {
@@ -73,7 +73,7 @@ public record Trust(SSLContext context) {
     }
 
     /** Creates a client that accepts these authorities and follows no redirects. */
-    HttpClient httpClient() {
+    HttpClient createHttpClient() {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(Duration.ofSeconds(1))
@@ -91,8 +91,11 @@ public record Trust(SSLContext context) {
         }
     }
 
-    /** Returns why a TLS handshake failed, if it did; nothing was sent then. */
-    static Optional<SalesException.Kind> tlsFailure(IOException failure) {
+    /**
+     * Returns the reason if {@code failure} is a known TLS handshake failure, and empty otherwise. After a failed
+     * handshake, the request has not been sent.
+     */
+    static Optional<SalesException.Kind> classifyTlsFailure(IOException failure) {
         boolean tls = false;
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             tls |= cause instanceof SSLException;

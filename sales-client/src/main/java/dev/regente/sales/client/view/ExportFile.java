@@ -25,14 +25,16 @@ public abstract class ExportFile implements Closeable {
     private static final List<String> FIELDS =
             List.of("id", "date", "store", "seller", "amount", "product", "note", "voided");
 
-    /** Columns at the end, which are left out if no sale has a value for them. */
+    /** The optional columns at the end, which are left out if no sale has a value for them. */
     private static final List<String> OPTIONAL = List.of("payment", "customer", "original");
 
-    /** The program that will read the file. */
+    /** The format of the file, which depends on the program that will read it. */
     public enum Form {
-        /** Commas, decimal points, and English headings. */
+        /** CSV with commas, decimal points and English headings. */
         PROGRAMS,
-        /** Semicolons, decimal commas, and a byte-order mark for accented letters. */
+        /**
+         * CSV with semicolons and decimal commas. A byte-order mark makes spreadsheets read accented letters correctly.
+         */
         SPREADSHEET,
         /** An Excel workbook with real dates and numbers. */
         WORKBOOK
@@ -54,9 +56,9 @@ public abstract class ExportFile implements Closeable {
                 optional ? Stream.concat(FIELDS.stream(), OPTIONAL.stream()).toList() : FIELDS;
         List<String> names = List.of(texts.text("export.columns").split(",")).subList(0, fields.size());
         return switch (form) {
-            case PROGRAMS -> new Text(Files.newBufferedWriter(file), fields, fields, false);
-            case SPREADSHEET -> new Text(Files.newBufferedWriter(file), fields, names, true);
-            case WORKBOOK -> new Sheet(Files.newOutputStream(file), texts.text("export.sheet"), fields, names);
+            case PROGRAMS -> new CsvFile(Files.newBufferedWriter(file), fields, fields, false);
+            case SPREADSHEET -> new CsvFile(Files.newBufferedWriter(file), fields, names, true);
+            case WORKBOOK -> new WorkbookFile(Files.newOutputStream(file), texts.text("export.sheet"), fields, names);
         };
     }
 
@@ -69,7 +71,7 @@ public abstract class ExportFile implements Closeable {
     public final void add(JsonNode sale) throws IOException {
         List<String> cells = new ArrayList<>();
         for (String field : fields) {
-            // unchanged except for control characters, which could break the line: an import compares the text
+            // A later import compares the text, so replace only control characters, which could break the line.
             String text = sale.path(field).asText("").replaceAll("\\p{Cntrl}", " ");
             cells.add(field.equals("voided") ? sale.path(field).asBoolean() ? "yes" : "no" : text);
         }
@@ -79,14 +81,14 @@ public abstract class ExportFile implements Closeable {
     /** Adds a line with one cell for each field. */
     abstract void add(List<String> cells) throws IOException;
 
-    private static final class Text extends ExportFile {
+    private static final class CsvFile extends ExportFile {
         private static final int SELLER = FIELDS.indexOf("seller");
         private static final int AMOUNT = FIELDS.indexOf("amount");
 
         private final BufferedWriter out;
         private final boolean spreadsheet;
 
-        Text(BufferedWriter out, List<String> fields, List<String> names, boolean spreadsheet) throws IOException {
+        CsvFile(BufferedWriter out, List<String> fields, List<String> names, boolean spreadsheet) throws IOException {
             super(fields);
             this.out = out;
             this.spreadsheet = spreadsheet;
@@ -99,9 +101,11 @@ public abstract class ExportFile implements Closeable {
             List<String> written = new ArrayList<>();
             for (int i = 0; i < cells.size(); i++) {
                 String text = cells.get(i);
-                if (i == AMOUNT) { // a number is not a formula, even if it begins with a minus
+                if (i == AMOUNT) {
+                    // A number needs no formula escaping, even if it begins with a minus sign.
                     written.add(spreadsheet ? text.replace('.', ',') : text);
-                } else if (i == SELLER) { // without punctuation, a spreadsheet would remove a leading zero
+                } else if (i == SELLER) {
+                    // Without punctuation, a spreadsheet would read the CPF as a number and drop a leading zero.
                     written.add(
                             spreadsheet ? text.replaceFirst("(\\d{3})(\\d{3})(\\d{3})(\\d{2})", "$1.$2.$3-$4") : text);
                 } else {
@@ -121,7 +125,7 @@ public abstract class ExportFile implements Closeable {
         }
     }
 
-    private static final class Sheet extends ExportFile {
+    private static final class WorkbookFile extends ExportFile {
         private static final int MAX_ROWS = 1_048_576;
         private static final int FLUSH_ROWS = 1_000;
 
@@ -130,7 +134,7 @@ public abstract class ExportFile implements Closeable {
         private final Worksheet sheet;
         private int row;
 
-        Sheet(OutputStream file, String title, List<String> fields, List<String> names) {
+        WorkbookFile(OutputStream file, String title, List<String> fields, List<String> names) {
             super(fields);
             out = new BufferedOutputStream(file);
             workbook = new Workbook(out, "Regente", "1.0");

@@ -21,24 +21,24 @@ import java.util.Map;
 public record ImportView(Texts texts) {
     private static final int MAX_STORES = 30;
 
-    /** Returns why a file cannot be read. */
-    public String unusable(UnusableFile e) {
+    /** Returns the translated message that explains why a file cannot be imported. */
+    public String formatUnusableFile(UnusableFile e) {
         List<String> arguments = new ArrayList<>(e.arguments());
         switch (e.reason()) {
             case "file-columns", "file-date" ->
-                arguments.subList(1, arguments.size()).replaceAll(QuestionView::option);
+                arguments.subList(1, arguments.size()).replaceAll(QuestionView::formatAsOption);
             case "file-too-large" -> arguments.set(0, texts.text("import.limit." + arguments.get(0)));
-            case SalesFile.TOTAL_MISMATCH -> arguments.replaceAll(texts::money);
+            case SalesFile.TOTAL_MISMATCH -> arguments.replaceAll(texts::formatMoney);
             default -> {}
         }
-        return texts.problem(e.messageKey(), e.getMessage(), arguments.toArray());
+        return texts.translateProblem(e.messageKey(), e.getMessage(), arguments.toArray());
     }
 
     /**
-     * Returns number, period and total of all sales and of each store, notes on the format, and the sales already
-     * recorded.
+     * Formats the number, period and total of the sales, overall and by store, followed by notes on the file's format
+     * and on sales that are already recorded.
      */
-    public String summary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
+    public String formatSummary(String file, FileSummary summary, Catalog catalog, List<ColumnBreakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.all().count() == 0) {
             lines.add(texts.text("import.none", SafeText.of(file)));
@@ -57,12 +57,13 @@ public record ImportView(Texts texts) {
             lines.add(texts.text(
                     "import.returns",
                     returns.count(),
-                    texts.money(returns.total().toPlainString())));
+                    texts.formatMoney(returns.total().toPlainString())));
         }
-        breakdowns.forEach(column -> lines.addAll(new QuestionView(texts).breakdown(column)));
+        breakdowns.forEach(column -> lines.addAll(new QuestionView(texts).formatBreakdown(column)));
         for (FileSummary.Note note : summary.notes()) {
             Object[] shown = note.arguments().stream()
-                    .map(argument -> argument instanceof BigDecimal sum ? texts.money(sum.toPlainString()) : argument)
+                    .map(argument ->
+                            argument instanceof BigDecimal sum ? texts.formatMoney(sum.toPlainString()) : argument)
                     .toArray();
             lines.add(texts.text("import.note." + note.word(), shown));
         }
@@ -81,7 +82,10 @@ public record ImportView(Texts texts) {
         }
     }
 
-    /** Formats a sum; months are written as words, so that nobody takes them for days. */
+    /**
+     * Formats the number, period and total of some sales. Months are written as words, so that users notice if day and
+     * month were swapped.
+     */
     private String formatSum(String name, Sum sum) {
         DateTimeFormatter day =
                 DateTimeFormatter.ofLocalizedDate(FormatStyle.MEDIUM).withLocale(texts.locale());
@@ -89,12 +93,16 @@ public record ImportView(Texts texts) {
                 ? day.format(sum.from())
                 : texts.text("import.period", day.format(sum.from()), day.format(sum.to()));
         return texts.text(
-                "import.sum", name, sum.count(), period, texts.money(sum.total().toPlainString()));
+                "import.sum",
+                name,
+                sum.count(),
+                period,
+                texts.formatMoney(sum.total().toPlainString()));
     }
 
     /** Returns the summary as JSON. */
-    public static ObjectNode json(FileSummary summary) {
-        ObjectNode file = put(JsonNodeFactory.instance.objectNode(), summary.all());
+    public static ObjectNode toJson(FileSummary summary) {
+        ObjectNode file = putTotals(JsonNodeFactory.instance.objectNode(), summary.all());
         file.put("same", summary.duplicates().sameCount())
                 .put("changed", summary.duplicates().changedCount())
                 .put("alike", summary.duplicates().similarCount())
@@ -105,11 +113,11 @@ public record ImportView(Texts texts) {
             note.arguments().forEach(value -> values.add(String.valueOf(value)));
         }
         ArrayNode stores = file.putArray("stores");
-        summary.stores().forEach((id, sum) -> put(stores.addObject().put("id", id), sum));
+        summary.stores().forEach((id, sum) -> putTotals(stores.addObject().put("id", id), sum));
         return file;
     }
 
-    private static ObjectNode put(ObjectNode object, Sum sum) {
+    private static ObjectNode putTotals(ObjectNode object, Sum sum) {
         object.put("sales", sum.count()).put("total", sum.total().toPlainString());
         return sum.count() == 0
                 ? object

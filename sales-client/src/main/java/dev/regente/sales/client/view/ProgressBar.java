@@ -14,8 +14,10 @@ public final class ProgressBar {
     private int drawn = -1;
 
     /**
-     * @param total the number of steps; 0 if unknown, to show only a count
-     * @param shown false to draw nothing
+     * Creates a progress bar.
+     *
+     * @param total the number of steps, or 0 if it is unknown, in which case only a count is shown
+     * @param shown whether to draw the bar at all
      */
     public ProgressBar(PrintWriter out, int total, boolean shown) {
         this.out = out;
@@ -29,16 +31,16 @@ public final class ProgressBar {
         int step = total == 0 ? done / COUNT_STEP : (int) ((long) done * WIDTH / total);
         if (shown && step != drawn) {
             drawn = step;
-            out.print("\r" + (total == 0 ? String.valueOf(done) : bar(step)));
+            out.print("\r" + (total == 0 ? String.valueOf(done) : formatBar(step)));
             out.flush();
         }
     }
 
-    private String bar(int filled) {
+    private String formatBar(int filled) {
         return "[" + "#".repeat(filled) + " ".repeat(WIDTH - filled) + "] " + done + "/" + total;
     }
 
-    /** Ends the line. */
+    /** Ends the line of the progress bar, so that further output starts on a new line. */
     public void finish() {
         if (shown && done > 0) {
             out.println();

@@ -21,19 +21,19 @@ public record QuestionView(Texts texts) {
     private static final Pattern EXPANDED = Pattern.compile("[\"`\\\\!]|\\$[^) ]");
 
     /** Returns an answer as it is typed on a command line. */
-    public static String option(String answer) {
+    public static String formatAsOption(String answer) {
         String[] parts = answer.split("=", 2);
         if (parts.length == 1) {
             return "--" + answer;
         }
         String word = parts[1];
-        // double quotes also work on Windows
+        // Prefer double quotes, because they also work on Windows.
         String quoted = EXPANDED.matcher(word).find() ? "'" + word.replace("'", "'\\''") + "'" : '"' + word + '"';
         return "--" + parts[0] + " " + (PLAIN_WORD.matcher(word).matches() ? word : quoted);
     }
 
     /** Returns the lines of a question. */
-    public List<String> question(ImportQuestion question) {
+    public List<String> formatQuestion(ImportQuestion question) {
         List<String> lines = new ArrayList<>();
         String kind = question.column().isEmpty()
                 ? "stated-currency"
@@ -42,9 +42,9 @@ public record QuestionView(Texts texts) {
         for (ImportQuestion.Choice choice : question.choices()) {
             String name = question.kind() == ImportQuestion.Kind.ORDER
                     ? texts.text("import.doubt." + choice.text())
-                    : valueName(choice);
+                    : formatValueName(choice);
             String options = choice.answers().stream()
-                    .map(QuestionView::option)
+                    .map(QuestionView::formatAsOption)
                     .collect(Collectors.joining(" " + texts.text("import.doubt.or") + " "));
             lines.add("  " + formatTotal(name, choice));
             if (!options.isEmpty()) {
@@ -54,26 +54,29 @@ public record QuestionView(Texts texts) {
         return lines;
     }
 
-    /** Returns the lines with the sums by the values of a column. */
-    List<String> breakdown(ColumnBreakdown column) {
+    /** Returns the lines that show the total for each value of a column. */
+    List<String> formatBreakdown(ColumnBreakdown column) {
         List<String> lines = new ArrayList<>(List.of(texts.text("import.by-value", column.column())));
         for (ImportQuestion.Choice value : column.values()) {
-            lines.add("  " + formatTotal(valueName(value), value));
+            lines.add("  " + formatTotal(formatValueName(value), value));
         }
         return lines;
     }
 
-    private String valueName(ImportQuestion.Choice value) {
+    private String formatValueName(ImportQuestion.Choice value) {
         return value.text().isEmpty() ? texts.text("import.no-value") : value.text();
     }
 
     private String formatTotal(String name, ImportQuestion.Choice choice) {
         return texts.text(
-                "import.lines", name, choice.lines(), texts.money(choice.sum().toPlainString()));
+                "import.lines",
+                name,
+                choice.lines(),
+                texts.formatMoney(choice.sum().toPlainString()));
     }
 
     /** Returns the questions as JSON, in the same form as the server's import preview. */
-    public static ArrayNode json(List<ImportQuestion> questions) {
+    public static ArrayNode toJson(List<ImportQuestion> questions) {
         ArrayNode all = JsonNodeFactory.instance.arrayNode();
         for (ImportQuestion question : questions) {
             ArrayNode choices = all.addObject()

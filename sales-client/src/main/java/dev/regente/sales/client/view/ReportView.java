@@ -16,24 +16,24 @@ public record ReportView(Texts texts) {
     /** Formats a report: a count and total, or the winners (all of them in a tie) and the ranking. */
     public String report(ReportQuery.Kind kind, JsonNode answer) {
         if (kind.isRanking()) {
-            return ranking(answer);
+            return formatRanking(answer);
         }
         if (kind.isByPeriod()) {
-            return lines(answer.path(answer.has("months") ? "months" : "days"), this::formatPeriod, "report.empty");
+            return joinLines(answer.path(answer.has("months") ? "months" : "days"), this::formatPeriod, "report.empty");
         }
         if (kind.isByName()) {
-            return lines(answer.path(kind.word()), this::formatEntry, "report.empty");
+            return joinLines(answer.path(kind.word()), this::formatEntry, "report.empty");
         }
         long count = answer.path("count").asLong();
         if (count == 0) {
             return texts.text("report.empty");
         }
-        String total = texts.text("report.total", count, money(answer, "total"));
-        String name = safeText(answer, "name");
+        String total = texts.text("report.total", count, formatMoney(answer, "total"));
+        String name = readSafeText(answer, "name");
         return name.isEmpty() ? total : name + ": " + total;
     }
 
-    private String ranking(JsonNode answer) {
+    private String formatRanking(JsonNode answer) {
         JsonNode winners = answer.path("winners");
         if (winners.isEmpty()) {
             return texts.text("report.empty");
@@ -52,101 +52,102 @@ public record ReportView(Texts texts) {
     }
 
     private String formatEntry(JsonNode entry) {
-        return formatEntry(safeText(entry, "name"), entry);
+        return formatEntry(readSafeText(entry, "name"), entry);
     }
 
     private String formatEntry(String name, JsonNode entry) {
         return texts.text(
                 "report.ranked",
                 name,
-                money(entry, "total"),
+                formatMoney(entry, "total"),
                 entry.path("count").asLong());
     }
 
     private String formatPeriod(JsonNode period) {
-        String month = safeText(period, "month");
-        return formatEntry(month.isEmpty() ? texts.day(safeText(period, "date")) : texts.month(month), period);
+        String month = readSafeText(period, "month");
+        return formatEntry(
+                month.isEmpty() ? texts.formatDate(readSafeText(period, "date")) : texts.formatMonth(month), period);
     }
 
-    private static String safeText(JsonNode object, String field) {
+    private static String readSafeText(JsonNode object, String field) {
         return SafeText.of(object.path(field).asText(""));
     }
 
-    private String money(JsonNode object, String field) {
-        return texts.money(object.path(field).asText());
+    private String formatMoney(JsonNode object, String field) {
+        return texts.formatMoney(object.path(field).asText());
     }
 
-    /** Returns one line for each element or, if there is none, the message with this key. */
-    private String lines(JsonNode all, Function<JsonNode, String> line, String noneKey) {
-        return all.isEmpty() ? texts.text(noneKey) : lines(all.valueStream().map(line));
+    /** Formats each element as one line. If there are no elements, returns the message with the key {@code noneKey}. */
+    private String joinLines(JsonNode all, Function<JsonNode, String> line, String noneKey) {
+        return all.isEmpty() ? texts.text(noneKey) : joinLines(all.valueStream().map(line));
     }
 
-    private static String lines(Stream<String> lines) {
+    private static String joinLines(Stream<String> lines) {
         return lines.collect(Collectors.joining(System.lineSeparator())).stripTrailing();
     }
 
     /** Returns one line for each import. */
-    public String imports(JsonNode answer) {
-        return lines(answer.path("imports"), this::importLine, "imports.none");
+    public String formatImports(JsonNode answer) {
+        return joinLines(answer.path("imports"), this::formatImportLine, "imports.none");
     }
 
-    private String importLine(JsonNode one) {
+    private String formatImportLine(JsonNode one) {
         return texts.text(
                 "imports.line",
-                safeText(one, "id"),
-                safeText(one, "file"),
-                texts.day(safeText(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
+                readSafeText(one, "id"),
+                readSafeText(one, "file"),
+                texts.formatDate(readSafeText(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
                 one.path("count").asLong(),
-                money(one, "total"),
+                formatMoney(one, "total"),
                 one.path("voided").asBoolean() ? " " + texts.text("list.void") : "");
     }
 
     /** Returns one sale with all its details. */
-    public String sale(JsonNode sale) {
+    public String formatSale(JsonNode sale) {
         return Stream.of("product", "customer", "payment", "note")
                 .filter(sale::hasNonNull)
-                .map(field -> "  " + safeText(sale, field))
-                .collect(Collectors.joining("", saleLine(sale), ""));
+                .map(field -> "  " + readSafeText(sale, field))
+                .collect(Collectors.joining("", formatSaleLine(sale), ""));
     }
 
     /** Returns one line for each sale of a page. */
-    public String sales(JsonNode page) {
-        String sales = lines(page.path("sales"), this::saleLine, "report.empty");
+    public String formatSales(JsonNode page) {
+        String sales = joinLines(page.path("sales"), this::formatSaleLine, "report.empty");
         return page.hasNonNull("next")
-                ? sales + System.lineSeparator() + texts.text("list.more", safeText(page, "next"))
+                ? sales + System.lineSeparator() + texts.text("list.more", readSafeText(page, "next"))
                 : sales;
     }
 
-    private String saleLine(JsonNode sale) {
+    private String formatSaleLine(JsonNode sale) {
         return String.format(
                 "%s  %14s  %-20s  %s  %s%s",
-                texts.day(safeText(sale, "date")),
-                money(sale, "amount"),
-                safeText(sale, "store"),
-                safeText(sale, "seller"),
-                safeText(sale, "id"),
+                texts.formatDate(readSafeText(sale, "date")),
+                formatMoney(sale, "amount"),
+                readSafeText(sale, "store"),
+                readSafeText(sale, "seller"),
+                readSafeText(sale, "id"),
                 sale.path("voided").asBoolean() ? "  " + texts.text("list.void") : "");
     }
 
     /** Returns one line for each entry of the audit trail. */
-    public String audit(JsonNode page) {
-        return lines(page.path("audit").valueStream().map(ReportView::auditLine));
+    public String formatAuditTrail(JsonNode page) {
+        return joinLines(page.path("audit").valueStream().map(ReportView::formatAuditLine));
     }
 
-    private static String auditLine(JsonNode line) {
+    private static String formatAuditLine(JsonNode line) {
         return String.format(
                 "%s  %-18s %-38s %s  %s",
-                safeText(line, "at"),
-                safeText(line, "what"),
-                safeText(line, "subject"),
-                safeText(line, "by"),
-                safeText(line, "reason"));
+                readSafeText(line, "at"),
+                readSafeText(line, "what"),
+                readSafeText(line, "subject"),
+                readSafeText(line, "by"),
+                readSafeText(line, "reason"));
     }
 
-    /** Returns one line for each node. */
+    /** Formats the status of the cluster, with one line for each node. */
     public String status(List<NodeStatus> views) {
-        return lines(views.stream()
-                .map(view -> view.answered()
+        return joinLines(views.stream()
+                .map(view -> view.hasResponded()
                         ? formatNode(view)
                         : texts.text("status.silent", view.address(), view.trouble())));
     }
@@ -190,7 +191,7 @@ public record ReportView(Texts texts) {
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {
-                text.append(texts.text("status." + problem, safeText(cluster, problem)));
+                text.append(texts.text("status." + problem, readSafeText(cluster, problem)));
             }
         }
         return text.toString();

@@ -15,13 +15,14 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal of this program. Arrow keys edit the line and recall earlier ones if the terminal can place the cursor;
- * otherwise, and from a file or pipe, it reads plain lines. Create only one: a second one would receive no input.
+ * The terminal in which this program runs. Arrow keys edit the line and recall earlier ones if the terminal can place
+ * the cursor; otherwise, or if the input is a file or pipe, this class reads plain lines. Create only one instance,
+ * because a second would receive no input.
  */
 public final class SystemTerminal implements Terminal {
-    private final Console console = console();
-    /** Null if the terminal cannot edit lines. */
-    private final LineReader editor = console == null ? null : editor();
+    private final Console console = findConsole();
+    /** The line editor, or null if the terminal does not support line editing. */
+    private final LineReader editor = console == null ? null : createLineEditor();
 
     private final BufferedReader in;
     private final PrintWriter out;
@@ -30,7 +31,7 @@ public final class SystemTerminal implements Terminal {
     /**
      * Opens the terminal.
      *
-     * @param out the output if the terminal cannot edit lines
+     * @param out the output to use if the terminal does not support line editing
      */
     public SystemTerminal(PrintWriter out) {
         Charset charset = console != null
@@ -41,16 +42,16 @@ public final class SystemTerminal implements Terminal {
         this.out = editor == null ? out : editor.getTerminal().writer();
     }
 
-    /** Returns the console of the user; null if the input is a file or pipe. */
-    public static Console console() {
+    /** Returns the console of the user, or null if the input is a file or pipe. */
+    public static Console findConsole() {
         return Optional.ofNullable(System.console())
                 .filter(SystemTerminal::isInteractive)
                 .orElse(null);
     }
 
     /**
-     * Returns whether the console is a terminal. From Java 22 on it may be a file or pipe, which only {@code
-     * isTerminal()}, new there, detects.
+     * Returns whether the console is a terminal. Since Java 22 a console may also be a file or pipe. Only
+     * {@code isTerminal()} detects that, and it is called by reflection because older versions lack it.
      */
     private static boolean isInteractive(Console console) {
         try {
@@ -60,18 +61,20 @@ public final class SystemTerminal implements Terminal {
         }
     }
 
-    private static LineReader editor() {
+    private static LineReader createLineEditor() {
         try {
             org.jline.terminal.Terminal terminal = TerminalBuilder.builder()
                     .system(true)
                     .dumb(false)
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
-            if (terminal.getWidth() == 0) { // it cannot place a cursor
+            if (terminal.getWidth() == 0) {
+                // A terminal without a width cannot position the cursor.
                 terminal.close();
                 return null;
             }
-            terminal.echo(false); // what is typed ahead may be the next password
+            // Input that is typed before the next prompt may be a password, so it must not be echoed.
+            terminal.echo(false);
             return LineReaderBuilder.builder()
                     .terminal(terminal)
                     .appName("regente")
@@ -79,7 +82,8 @@ public final class SystemTerminal implements Terminal {
                     .option(LineReader.Option.BRACKETED_PASTE, false)
                     .build();
         } catch (IOException | RuntimeException e) {
-            return null; // for example on Windows, where the console itself edits lines
+            // This happens on Windows, for example, where the console provides line editing itself.
+            return null;
         }
     }
 
@@ -92,7 +96,7 @@ public final class SystemTerminal implements Terminal {
     @Override
     public Optional<String> ask(String prompt) {
         if (editor != null) {
-            return readEdited(prompt, null);
+            return readWithEditor(prompt, null);
         }
         out.print(prompt);
         out.flush();
@@ -106,14 +110,14 @@ public final class SystemTerminal implements Terminal {
     @Override
     public Optional<String> askSecret(String prompt) {
         if (editor != null) {
-            return readEdited(prompt, '*');
+            return readWithEditor(prompt, '*');
         }
         return console == null
                 ? ask(prompt)
                 : Optional.ofNullable(console.readPassword("%s", prompt)).map(String::new);
     }
 
-    private Optional<String> readEdited(String prompt, Character mask) {
+    private Optional<String> readWithEditor(String prompt, Character mask) {
         try {
             return Optional.of(editor.readLine(prompt, mask));
         } catch (UserInterruptException | EndOfFileException e) {

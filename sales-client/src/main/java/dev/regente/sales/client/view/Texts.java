@@ -24,7 +24,7 @@ public final class Texts {
     public Texts(Locale wanted) {
         boolean portuguese = wanted.getLanguage().equals("pt");
         locale = portuguese ? Locale.forLanguageTag("pt-BR") : Locale.ENGLISH;
-        // Otherwise the system's default language would be used in place of English.
+        // Disable the fallback locale; otherwise the system's default language would be used in place of English.
         ResourceBundle.Control exact =
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES);
         bundle = ResourceBundle.getBundle("dev.regente.sales.client.view.messages", locale, exact);
@@ -34,27 +34,30 @@ public final class Texts {
         return locale;
     }
 
-    /** Returns the message with this key and its arguments. */
+    /** Formats the message with the given key and arguments. */
     public String text(String key, Object... arguments) {
         return new MessageFormat(bundle.getString(key), locale).format(arguments);
     }
 
     /**
-     * Returns one line for the failure of an operation that changes data: whether it may have been carried out, and why
-     * it failed.
+     * Formats a one-line message for the failure of an operation that changes data: whether it may have been carried
+     * out, and why it failed.
      */
     public String failure(SalesException e) {
         return failure(e.outcome(), e);
     }
 
-    /** Returns one line for a failure, with an outcome that the caller knows better than the exception. */
+    /**
+     * Formats a failure like {@link #failure(SalesException)}, but reports the given outcome instead of the
+     * exception's.
+     */
     public String failure(Outcome outcome, SalesException e) {
         return text(outcome == Outcome.NOT_DONE ? "outcome.not-done" : "outcome.unknown", reason(e));
     }
 
     /**
-     * Returns one line with the reason of a failure, which is enough for operations that change no data. The server's
-     * English message is used if this language has none for the reason.
+     * Formats only the reason for a failure, which is enough for operations that change no data. The server's English
+     * message is used if there is no translation for the reason.
      */
     public String reason(SalesException e) {
         Object[] arguments = e.arguments().toArray();
@@ -65,15 +68,15 @@ public final class Texts {
         return text("error." + e.kind().name(), arguments);
     }
 
-    /** Returns what is wrong with a line of a file, in this language if it has a message for it. */
-    public String badLine(BadLine bad) {
+    /** Returns what is wrong with a line of a file, translated if a translation exists. */
+    public String formatBadLine(BadLine bad) {
         boolean translated = !bad.value().isEmpty() && bundle.containsKey("problem." + bad.reason());
-        String words = problem(bad.reason(), bad.detail());
+        String words = translateProblem(bad.reason(), bad.detail());
         return text("import.line", bad.line(), translated ? "'" + bad.value() + "': " + words : words);
     }
 
-    /** Returns the message for a reason, or the English one if this language has none. */
-    public String problem(String reason, String english, Object... arguments) {
+    /** Returns the message for a reason, or the text {@code english} if there is no translation. */
+    public String translateProblem(String reason, String english, Object... arguments) {
         String known = "problem." + reason;
         if (!bundle.containsKey(known)) {
             return english;
@@ -81,14 +84,14 @@ public final class Texts {
         return arguments.length == 0 ? bundle.getString(known) : text(known, arguments);
     }
 
-    /** Returns the message for an event of the election, by its kind; the kind itself if there is no message. */
-    public String electionEvent(String kind, Object... arguments) {
+    /** Returns the message for a kind of election event, or the kind itself if it has no message. */
+    public String formatElectionEvent(String kind, Object... arguments) {
         String key = "watch." + kind;
         return bundle.containsKey(key) ? text(key, arguments) : kind;
     }
 
     /** Formats an amount such as {@code 1670.00}; any other text is returned unchanged. */
-    public String money(String amount) {
+    public String formatMoney(String amount) {
         try {
             DecimalFormat format = new DecimalFormat("#,##0.00", DecimalFormatSymbols.getInstance(locale));
             return "R$ " + format.format(new BigDecimal(amount));
@@ -98,12 +101,12 @@ public final class Texts {
     }
 
     /** Formats a date such as {@code 2023-01-31} in this language; any other text is returned unchanged. */
-    public String day(String iso) {
+    public String formatDate(String iso) {
         return isPortuguese() ? iso.replaceFirst("^(\\d{4})-(\\d{2})-(\\d{2})", "$3/$2/$1") : iso;
     }
 
     /** Formats a month such as {@code 2023-01} in this language; any other text is returned unchanged. */
-    public String month(String iso) {
+    public String formatMonth(String iso) {
         if (!isPortuguese() || !iso.matches("\\d{4}-(0[1-9]|1[0-2])")) {
             return iso;
         }
@@ -117,10 +120,10 @@ public final class Texts {
     }
 
     /**
-     * Parses a date as people type it, such as 31/01/2023, 1/3/27 or 2023-01-31; empty for other text and for dates
-     * that do not exist.
+     * Parses a date as people type it, such as 31/01/2023, 1/3/27 or 2023-01-31. Returns empty for any other text and
+     * for dates that do not exist.
      */
     public static Optional<LocalDate> parseDate(String typed) {
-        return ParsedDate.parse(typed).flatMap(days -> days.in(ParsedDate.Order.DAY_FIRST));
+        return ParsedDate.parse(typed).flatMap(days -> days.resolve(ParsedDate.Order.DAY_FIRST));
     }
 }

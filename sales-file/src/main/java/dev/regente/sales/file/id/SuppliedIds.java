@@ -18,7 +18,7 @@ public final class SuppliedIds {
     /** Ids of at least this length are assumed to be globally unique, like UUIDs. */
     private static final int UNIQUE_LENGTH = 16;
 
-    /** The hash of the line of each id. */
+    /** Maps each id to the hash of the first line that contains it. */
     private final HashedTextMap lines = new HashedTextMap();
 
     private final List<String> receiptNumbers = new ArrayList<>();
@@ -48,7 +48,7 @@ public final class SuppliedIds {
     }
 
     /** Returns an id that occurs on two different lines, or null if there is none. */
-    public String repeated() {
+    public String repeatedId() {
         return repeated;
     }
 }

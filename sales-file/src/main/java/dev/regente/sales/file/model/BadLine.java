@@ -6,8 +6,8 @@ package dev.regente.sales.file.model;
  * @param line the line number, starting at 1
  * @param reason the message key, assigned by the server or by the parser
  * @param detail the message in English
- * @param text the line as it is in the file, for the file of rejected lines
- * @param value the wrong value in the line, or an empty text
+ * @param text the line as it is in the file, so that it can be copied to the file of rejected lines
+ * @param value the invalid value, or an empty string if no single value caused the error
  */
 public record BadLine(int line, String reason, String detail, String text, String value) {
     /** Creates a bad line whose error is not caused by a single value. */

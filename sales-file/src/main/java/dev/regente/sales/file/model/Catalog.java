@@ -21,11 +21,11 @@ public final class Catalog {
     private final boolean acceptsAll;
 
     private Catalog(List<Place> stores, List<Place> sellers, boolean acceptsAll) {
-        this.stores = byId(stores);
-        this.sellers = byId(sellers);
+        this.stores = indexById(stores);
+        this.sellers = indexById(sellers);
         this.acceptsAll = acceptsAll;
-        storesByName = byName(stores);
-        sellersByName = byName(sellers);
+        storesByName = indexByName(stores);
+        sellersByName = indexByName(sellers);
     }
 
     /** Creates a catalog of known stores and sellers. */
@@ -38,18 +38,18 @@ public final class Catalog {
         return new Catalog(List.of(), List.of(), true);
     }
 
-    private static Map<String, Place> byId(Collection<Place> places) {
+    private static Map<String, Place> indexById(Collection<Place> places) {
         Map<String, Place> found = new HashMap<>();
         places.forEach(place -> found.put(place.id(), place));
         return found;
     }
 
-    /** Returns the ids by name; an empty text for a name that is not unique. */
-    private static Map<String, String> byName(Collection<Place> places) {
+    /** Builds a map from names to ids. A name that is not unique maps to an empty string. */
+    private static Map<String, String> indexByName(Collection<Place> places) {
         Map<String, String> found = new HashMap<>();
         for (Place place : places) {
             found.merge(normalize(place.name()), place.id(), (one, other) -> "");
-            found.putIfAbsent(normalize(withoutZeros(place.id())), place.id());
+            found.putIfAbsent(normalize(stripLeadingZeros(place.id())), place.id());
         }
         return found;
     }
@@ -58,7 +58,7 @@ public final class Catalog {
         return TextNormalizer.normalize(name).replaceAll("\\s+", " ").strip();
     }
 
-    private static String withoutZeros(String id) {
+    private static String stripLeadingZeros(String id) {
         return id.matches("0+\\d+") ? id.replaceFirst("^0+(?=\\d)", "") : id;
     }
 
@@ -67,16 +67,22 @@ public final class Catalog {
         return stores.size() == 1 ? stores.keySet().stream().findFirst() : Optional.empty();
     }
 
-    /** Returns the id of a store; empty if it is unknown, and an empty text if several stores have this name. */
+    /**
+     * Looks up a store and returns its id. The result is empty if the store is unknown, and an empty string if several
+     * stores have this name.
+     */
     public Optional<String> findStore(String written) {
         return acceptsAll || stores.containsKey(written)
                 ? Optional.of(written)
                 : Optional.ofNullable(storesByName.get(normalize(written)));
     }
 
-    /** Returns the CPF of a seller; empty if it is unknown, and an empty text if several sellers have this name. */
+    /**
+     * Looks up a seller and returns the seller's CPF (Brazilian taxpayer number), which serves as the id. The result is
+     * empty if the seller is unknown, and an empty string if several sellers have this name.
+     */
     public Optional<String> findSeller(String written) {
-        // a program that took the CPF for a number may have added thousands separators or a final ".0"
+        // A program that treated the CPF as a number may have added thousands separators or a final ".0".
         String digits = written.replaceFirst("[.,]0$", "").replaceAll("[\\s\u00A0.,/-]", "");
         String padded = digits.matches("\\d{8,10}") ? "0".repeat(CPF_LENGTH - digits.length()) + digits : digits;
         if (acceptsAll || sellers.isEmpty()) {

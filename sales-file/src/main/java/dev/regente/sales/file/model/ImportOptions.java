@@ -11,14 +11,14 @@ import java.util.Map;
  * The user's options for reading a file. A null value is detected from the file.
  *
  * @param sheet the sheet of a workbook, by name or number
- * @param encoding the encoding of text
- * @param order the order of day and month in 02/11/2026
- * @param store the store of lines without one
- * @param seller the seller of lines without one
+ * @param encoding the character encoding of a text file
+ * @param order the order of day and month in a date such as 02/11/2026
+ * @param store the default store for lines that name no store
+ * @param seller the default seller for lines that name no seller
  * @param zone the time zone of the shop
  * @param renamed replacement headings, by original heading. They determine the roles of columns and, unlike answers,
  *     affect generated ids
- * @param answers the roles of columns and the meanings of values
+ * @param answers the user's answers about the roles of columns and the meanings of values
  */
 public record ImportOptions(
         String sheet,

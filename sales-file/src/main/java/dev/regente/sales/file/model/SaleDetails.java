@@ -1,7 +1,7 @@
 package dev.regente.sales.file.model;
 
 /**
- * The optional fields of a sale. A text is null if it is not given.
+ * The optional fields of a sale. A field that is not given is null.
  *
  * @param returned whether goods were returned and the amount was paid out
  * @param original for a return, the id of the original sale

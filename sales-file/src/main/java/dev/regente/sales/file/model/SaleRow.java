@@ -4,7 +4,7 @@ package dev.regente.sales.file.model;
  * A sale read from a file, with its line number (starting at 1). A value that the file does not give is null.
  *
  * @param id the id from the file, or a generated one
- * @param date in ISO format, or null for the current date of the server
+ * @param date the date in ISO format, or null for the current date of the server
  * @param seller the seller, or null for the importing user
  * @param text the line as it is in the file
  * @param details the optional fields
@@ -20,17 +20,17 @@ public record SaleRow(
         String note,
         String text,
         SaleDetails details) {
-    /** Returns this sale with another id. */
+    /** Returns a copy with a different id. */
     public SaleRow withId(String other) {
         return new SaleRow(line, other, store, amount, date, seller, product, note, text, details);
     }
 
-    /** Returns this sale without the text of its line, which may be long. */
+    /** Returns a copy without the text of its line, which may be long. */
     public SaleRow withoutText() {
         return new SaleRow(line, id, store, amount, date, seller, product, note, "", details);
     }
 
-    /** Returns this sale without payment and customer. */
+    /** Returns a copy without the payment method and the customer. */
     public SaleRow withoutDetails() {
         SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
         return new SaleRow(line, id, store, amount, date, seller, product, note, text, less);

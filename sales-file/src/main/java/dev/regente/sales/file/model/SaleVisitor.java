@@ -3,20 +3,20 @@ package dev.regente.sales.file.model;
 /**
  * Receives the content of a file, line by line.
  *
- * @param <E> thrown to stop reading
+ * @param <E> the exception that the visitor may throw to stop reading
  */
 public interface SaleVisitor<E extends Exception> {
     /** Called for each sale. */
-    void sale(SaleRow row) throws E;
+    void onSale(SaleRow row) throws E;
 
     /** Called for each line that is not a valid sale. */
-    default void bad(BadLine line) throws E {}
+    default void onInvalidLine(BadLine line) throws E {}
 
     /**
      * Called with information for the user on how the file was read.
      *
-     * @param word the key of the message
+     * @param messageKey the key of the message
      * @param arguments the arguments of the message
      */
-    default void note(String word, Object... arguments) {}
+    default void onNote(String messageKey, Object... arguments) {}
 }

@@ -18,22 +18,22 @@ public final class ColumnFinder {
 
     private ColumnFinder() {}
 
-    /** Returns the columns whose headings say that they have the numbers of orders. */
+    /** Returns the columns whose headings indicate order numbers. */
     public static List<Integer> findOrderNumberColumns(Columns columns) {
         List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
-        columns.unknown().stream()
+        columns.unknownColumns().stream()
                 .filter(index -> ORDER.matcher(columns.name(index)).matches())
                 .forEach(named::add);
         return named;
     }
 
-    /** Returns the column that may have the dates of payment; -1 if there is none. */
+    /** Returns the column that may contain payment dates, or -1 if there is none. */
     public static int findPaymentDateColumn(Columns columns) {
         return IntStream.range(0, columns.names().size())
-                .filter(index -> columns.unknown().contains(index)
+                .filter(index -> columns.unknownColumns().contains(index)
                         || columns.field(index).isPresent())
                 .filter(index -> PAYMENT_DATE.matcher(columns.name(index)).matches())
                 .findFirst()
-                .orElse(columns.has(Field.PAID) ? columns.first(Field.PAID) : -1);
+                .orElse(columns.has(Field.PAID) ? columns.firstIndex(Field.PAID) : -1);
     }
 }

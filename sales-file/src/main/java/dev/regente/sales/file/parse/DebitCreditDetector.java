@@ -36,7 +36,7 @@ final class DebitCreditDetector {
     private final Map<Integer, Set<String>> texts = new HashMap<>();
 
     DebitCreditDetector(Columns columns) {
-        columns.unknown().forEach(index -> texts.put(index, new HashSet<>()));
+        columns.unknownColumns().forEach(index -> texts.put(index, new HashSet<>()));
         columns.indexes(Field.KIND).forEach(index -> texts.put(index, new HashSet<>()));
     }
 
@@ -53,7 +53,7 @@ final class DebitCreditDetector {
     /**
      * Returns the value that marks a debit in each detected column, by column index.
      *
-     * @param cards whether credit and debit are kinds of cards
+     * @param cards whether "credit" and "debit" mean card types in this file, in which case these words are not markers
      */
     Map<Integer, String> findDebitMarkers(boolean cards) {
         Map<Integer, String> markers = new HashMap<>();

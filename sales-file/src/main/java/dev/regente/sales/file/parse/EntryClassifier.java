@@ -109,7 +109,7 @@ public final class EntryClassifier {
         }
     }
 
-    /** The second or a later instalment, such as 2/3. */
+    /** Matches the number of a second or later instalment, such as 2/3. */
     private static final Pattern LATER_INSTALMENT = Pattern.compile("0*([2-9]|[1-9]\\d+) ?(/|de|of) ?\\d+");
 
     private static final Pattern DEBIT =
@@ -141,12 +141,12 @@ public final class EntryClassifier {
         cards = columns.hasCards();
     }
 
-    /** Returns whether a kind of entry or a status is known to say that a sale was returned, exchanged or cancelled. */
+    /** Returns whether an entry type or a status is a known word for a return, an exchange or a cancellation. */
     static boolean isReversal(String text) {
         return REVERSED.contains(Kind.of(text)) || Status.of(text).reversed();
     }
 
-    /** Returns whether a kind of entry is known to be neither a sale nor a return. */
+    /** Returns whether an entry type is known to be neither a sale nor a return. */
     static boolean isOtherEntry(String text) {
         return Kind.of(text) == Kind.OTHER_ENTRY;
     }
@@ -158,10 +158,10 @@ public final class EntryClassifier {
 
     /** Returns whether the line's entry type is a payment method. If so, "debit" in that column means a debit card. */
     public boolean isPayment(List<String> cells) {
-        return kind(cells) == Kind.PAYMENT;
+        return entryKind(cells) == Kind.PAYMENT;
     }
 
-    private Kind kind(List<String> cells) {
+    private Kind entryKind(List<String> cells) {
         return kinds.apply(columns.text(Field.KIND, cells));
     }
 
@@ -170,14 +170,14 @@ public final class EntryClassifier {
      *
      * @param meaning the user's answer for this line, or null
      */
-    BigDecimal signedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
+    BigDecimal computeSignedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
             throws InvalidLine {
         checkStatus(cells);
         BigDecimal remaining = subtractRefund(amount, cells, format);
         if (remaining.compareTo(amount) == 0) {
             checkVoided(cells);
         }
-        int sign = meaning == Meaning.RETURN ? -1 : sign(cells, format);
+        int sign = meaning == Meaning.RETURN ? -1 : determineSign(cells, format);
         if (remaining.signum() > 0 && sign >= 0) {
             boolean isRefunded = remaining.compareTo(amount) != 0; // a refund explains texts that mention one
             checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
@@ -188,13 +188,13 @@ public final class EntryClassifier {
     private void checkStatus(List<String> cells) throws InvalidLine {
         String text = columns.text(Field.STATUS, cells);
         Status status = statuses.apply(text);
-        if (kind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
-            throw voided();
+        if (entryKind(cells) == Kind.CANCELLED || (status.reversed() && !status.partly())) {
+            throw voidedError();
         }
         if (status.reversed() && columns.text(Field.REFUNDED, cells).isEmpty()) {
-            throw partlyRefunded(text);
+            throw partlyRefundedError(text);
         }
-        if (columns.has(Field.PAID) && normalizedValues(Field.PAID, cells).anyMatch(this::isUnpaid)) {
+        if (columns.has(Field.PAID) && normalizeValues(Field.PAID, cells).anyMatch(this::isUnpaid)) {
             throw new InvalidLine(VOIDED, "this sale was not paid");
         }
     }
@@ -204,9 +204,9 @@ public final class EntryClassifier {
         if (NO.contains(written)) {
             return;
         }
-        for (String word : normalizedValues(Field.VOIDED, cells).toList()) {
+        for (String word : normalizeValues(Field.VOIDED, cells).toList()) {
             if (isYes(word)) {
-                throw voided();
+                throw voidedError();
             }
             if (!isNoOrZero(word)) {
                 throw new InvalidLine(
@@ -217,15 +217,15 @@ public final class EntryClassifier {
         }
     }
 
-    /** Returns the texts of a field, which may have several columns. */
-    private Stream<String> normalizedValues(Field field, List<String> cells) {
+    /** Returns the normalized values of a field, one for each column that the field has. */
+    private Stream<String> normalizeValues(Field field, List<String> cells) {
         String written = columns.text(field, cells);
         return written.isEmpty()
                 ? Stream.empty()
                 : Stream.of(TextNormalizer.normalize(written).split(" / "));
     }
 
-    /** Returns whether a cell means yes. A date, such as the date of a cancellation, also does. */
+    /** Returns whether a cell means yes. A date, such as the date of a cancellation, also counts as yes. */
     private static boolean isYes(String word) {
         return YES.contains(word)
                 || ParsedDate.parseCell(word, false, ZoneId.systemDefault()).isPresent();
@@ -239,11 +239,11 @@ public final class EntryClassifier {
         return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).reversed();
     }
 
-    public static InvalidLine voided() {
+    public static InvalidLine voidedError() {
         return new InvalidLine(VOIDED, "this sale was voided");
     }
 
-    static InvalidLine partlyRefunded(String value) {
+    static InvalidLine partlyRefundedError(String value) {
         return new InvalidLine(
                 PARTIAL_REFUND, "this sale was partly refunded: write the remaining amount instead", value);
     }
@@ -254,10 +254,10 @@ public final class EntryClassifier {
             return amount;
         }
         // A column headed "refunded" may hold either amounts or yes/no flags.
-        List<String> flags = normalizedValues(Field.VOIDED, cells)
+        List<String> flags = normalizeValues(Field.VOIDED, cells)
                 .filter(EntryClassifier::isYes)
                 .toList();
-        List<String> sums = normalizedValues(Field.REFUNDED, cells)
+        List<String> sums = normalizeValues(Field.REFUNDED, cells)
                 .filter(word -> !isNoOrZero(word) && !flags.contains(word))
                 .toList();
         if (sums.isEmpty()) {
@@ -267,22 +267,22 @@ public final class EntryClassifier {
                         ? Optional.<BigDecimal>empty()
                         : Money.parse(sums.get(0), format.decimals()))
                 .map(BigDecimal::abs)
-                .orElseThrow(() -> partlyRefunded(written));
+                .orElseThrow(() -> partlyRefundedError(written));
         if (refunded.compareTo(amount) == 0) {
-            throw voided();
+            throw voidedError();
         }
         if (refunded.compareTo(amount) > 0 || columns.hasNetAmounts()) {
-            throw partlyRefunded(written);
+            throw partlyRefundedError(written);
         }
         return amount.subtract(refunded);
     }
 
     /** Returns -1 for a return, 1 for a sale, and 0 if no column indicates either. */
-    private int sign(List<String> cells, FileFormat format) throws InvalidLine {
-        Kind kind = kind(cells);
+    private int determineSign(List<String> cells, FileFormat format) throws InvalidLine {
+        Kind kind = entryKind(cells);
         boolean payments = cards || format.typesArePayments();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw unclearKind(columns.text(Field.KIND, cells));
+            throw unclearKindError(columns.text(Field.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
             throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.text(Field.KIND, cells));
@@ -294,7 +294,7 @@ public final class EntryClassifier {
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw unclearKind(columns.text(Field.SIDE, cells));
+            throw unclearKindError(columns.text(Field.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -308,16 +308,16 @@ public final class EntryClassifier {
         for (Map.Entry<Integer, String> out : format.debitMarkers().entrySet()) {
             String text = Columns.cell(cells, out.getKey());
             if (DebitCreditDetector.normalize(text).equals(out.getValue())) {
-                throw unclearKind(text);
+                throw unclearKindError(text);
             }
         }
         for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
             String text = columns.text(field, cells);
             if (!isSale && returnTexts.apply(text)) {
-                throw unclearKind(text);
+                throw unclearKindError(text);
             }
         }
-        for (int index : columns.unknown()) {
+        for (int index : columns.unknownColumns()) {
             String text = Columns.cell(cells, index);
             if (columns.hasInstalmentAmounts() && LATER_INSTALMENT.matcher(text).matches()) {
                 throw new InvalidLine(
@@ -326,7 +326,7 @@ public final class EntryClassifier {
                         text);
             }
             if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
-                throw unclearKind(text);
+                throw unclearKindError(text);
             }
             if (TextNormalizer.beginsWithLetter(text) && balances.apply(text)) {
                 throw new InvalidLine("no-sale", "{} is neither a sale nor a return", text);
@@ -336,12 +336,12 @@ public final class EntryClassifier {
                             || (!isRefunded
                                     && text.indexOf(' ') < 0
                                     && statuses.apply(text).reversed()))) {
-                throw unclearKind(text);
+                throw unclearKindError(text);
             }
         }
     }
 
-    private static InvalidLine unclearKind(String text) {
+    private static InvalidLine unclearKindError(String text) {
         return new InvalidLine(UNCLEAR, "cannot tell from {} whether this line is a sale, a return, or neither", text);
     }
 }

@@ -8,16 +8,16 @@ import java.util.Set;
 /**
  * The properties of a file that can only be detected from all of its lines, such as the formats of dates and amounts.
  *
- * @param order the order of day and month in 02/11/2026
+ * @param order the order of day and month in a date such as 02/11/2026
  * @param hasDates false if no line has a date, in which case all sales get today's date
  * @param carriesDatesDown true if each date is given once and applies to all following sales
  * @param decimals the decimal separator
- * @param fields the smallest number of fields of a line
+ * @param fields the number of fields of the line that has the fewest
  * @param typesArePayments whether the entry type column holds payment methods, so that "debit" means a debit card
  * @param repeatedTables the first lines of tables that repeat the sales above them, such as a summary by day
  * @param debitMarkers for each unrecognized debit/credit column, by index, the value that marks a debit
- * @param orders the remaining amount of each multi-line order, by the number of its first line; see {@link
- *     OrderLineMerger}
+ * @param orders the remaining amount of each multi-line order, by the number of its first line; see
+ *     {@link OrderLineMerger}
  */
 public record FileFormat(
         ParsedDate.Order order,
@@ -29,11 +29,11 @@ public record FileFormat(
         Set<Integer> repeatedTables,
         Map<Integer, String> debitMarkers,
         Map<Integer, Long> orders) {
-    /** The format of most files. */
+    /** The most common format, which is assumed until the file shows otherwise. */
     public static final FileFormat DEFAULT = new FileFormat(
             ParsedDate.Order.DAY_FIRST, true, false, Money.Decimals.COMMA, 0, false, Set.of(), Map.of(), Map.of());
 
-    public FileFormat with(Money.Decimals other) {
+    public FileFormat withDecimals(Money.Decimals other) {
         return new FileFormat(
                 order,
                 hasDates,

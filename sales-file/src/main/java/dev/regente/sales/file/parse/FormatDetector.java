@@ -17,7 +17,7 @@ public final class FormatDetector {
 
     private final boolean semicolons;
 
-    /** In a workbook cells may be real dates, and numbers have a decimal point in every country. */
+    /** Whether the file is a workbook. Its cells may hold typed dates, and its numbers always have a decimal point. */
     private final boolean workbook;
 
     private String onlyDayFirst;
@@ -45,7 +45,7 @@ public final class FormatDetector {
     }
 
     /**
-     * Adds a line that is a sale, valid or not.
+     * Adds a line that is meant to be a sale, even if it is invalid.
      *
      * @param isPayment whether the line's entry type is a payment method
      */
@@ -53,7 +53,8 @@ public final class FormatDetector {
         fields = Math.min(fields, cells.size());
         debitMarkers.add(cells);
         typesArePayments |= isPayment;
-        Money.Decimals decimals = workbook && amount.indexOf(',') < 0 ? Money.Decimals.UNKNOWN : Money.decimals(amount);
+        Money.Decimals decimals =
+                workbook && amount.indexOf(',') < 0 ? Money.Decimals.UNKNOWN : Money.detectDecimalSeparator(amount);
         commas |= decimals == Money.Decimals.COMMA;
         points |= decimals == Money.Decimals.POINT;
         firstHasDate |= !hasLines && !day.isEmpty();
@@ -80,17 +81,17 @@ public final class FormatDetector {
     /**
      * Returns the format of the file.
      *
-     * @param chosen the order given by the user, or null
+     * @param chosen the order of day and month given by the user, or null to detect it
      * @param repeatedTables the first lines of tables that repeat the sales above them
      * @throws UnusableFile if day and month could be swapped and nothing shows their order
      */
-    public FileFormat format(ParsedDate.Order chosen, Set<Integer> repeatedTables, Map<Integer, Long> orders)
+    public FileFormat buildFormat(ParsedDate.Order chosen, Set<Integer> repeatedTables, Map<Integer, Long> orders)
             throws UnusableFile {
         Money.Decimals decimals =
                 commas == points ? Money.Decimals.UNKNOWN : commas ? Money.Decimals.COMMA : Money.Decimals.POINT;
         boolean hasDates = !last.isEmpty();
         boolean carriesDatesDown = hasDates && firstHasDate && hasBlankDates && !hasRepeatedDates;
-        ParsedDate.Order order = chosen != null ? chosen : order();
+        ParsedDate.Order order = chosen != null ? chosen : detectDateOrder();
         return new FileFormat(
                 order,
                 hasDates,
@@ -103,9 +104,9 @@ public final class FormatDetector {
                 orders);
     }
 
-    private ParsedDate.Order order() throws UnusableFile {
+    private ParsedDate.Order detectDateOrder() throws UnusableFile {
         if (hasRealDates && !hasDayAboveTwelve && onlyDayFirst != null) {
-            // a spreadsheet that expects the month first reads 02/11 as the 11th of February, and keeps 13/11 as text
+            // A spreadsheet that expects the month first converts 02/11 to 11 February, but keeps 13/11 as text.
             throw new UnusableFile("file-days-swapped", SafeText.of(onlyDayFirst));
         }
         if (onlyDayFirst != null && onlyMonthFirst != null) {
@@ -114,7 +115,7 @@ public final class FormatDetector {
         if (onlyDayFirst != null || onlyMonthFirst != null || ambiguous == null) {
             return onlyMonthFirst != null ? ParsedDate.Order.MONTH_FIRST : ParsedDate.Order.DAY_FIRST;
         }
-        // countries with decimal commas do not write the month first
+        // Countries that use decimal commas do not write the month first.
         if (commas || (semicolons && !points)) {
             return ParsedDate.Order.DAY_FIRST;
         }

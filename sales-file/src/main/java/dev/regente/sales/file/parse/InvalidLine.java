@@ -7,15 +7,17 @@ import java.util.regex.Pattern;
 
 /** Thrown for a line that is not a valid sale. */
 public final class InvalidLine extends Exception {
-    private static final Pattern WIDE_GAP = Pattern.compile("\\s{10,}");
+    private static final Pattern LONG_WHITESPACE = Pattern.compile("\\s{10,}");
 
     private final String reason;
     private final String value;
 
     /**
+     * Creates an error that is caused by one value.
+     *
      * @param reason the key of the message
      * @param detail the message in English, which may contain {@code {}} for the quoted value
-     * @param value the wrong value in the line, or an empty text
+     * @param value the invalid value, or an empty string
      */
     public InvalidLine(String reason, String detail, String value) {
         super(detail.replace("{}", "'" + abbreviate(value) + "'"), null, false, false);
@@ -30,7 +32,7 @@ public final class InvalidLine extends Exception {
 
     /** Collapses long runs of spaces, so that the text after them fits into the message. */
     private static String abbreviate(String value) {
-        return SafeText.of(WIDE_GAP.matcher(value).replaceAll(" … "));
+        return SafeText.of(LONG_WHITESPACE.matcher(value).replaceAll(" … "));
     }
 
     public String reason() {
@@ -42,7 +44,7 @@ public final class InvalidLine extends Exception {
     }
 
     /** Returns this error as a {@link BadLine} for the given line. */
-    public BadLine at(Table.Line line) {
+    public BadLine toBadLine(Table.Line line) {
         return new BadLine(line.number(), reason, getMessage(), line.text(), value);
     }
 }

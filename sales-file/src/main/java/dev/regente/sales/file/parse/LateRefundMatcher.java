@@ -42,8 +42,8 @@ public final class LateRefundMatcher {
         this.decimals = decimals;
     }
 
-    /** Returns the refund of a line in cents; 0 if it has none, or if the amounts are net of refunds. */
-    long refundCents(List<String> cells) {
+    /** Returns the refund of a line in cents, or 0 if the line has none or if the amounts are net of refunds. */
+    long parseRefundCents(List<String> cells) {
         return columns.hasNetAmounts()
                 ? 0
                 : Math.abs(Money.toCents(Money.parse(columns.text(Field.REFUNDED, cells), decimals)
@@ -53,17 +53,19 @@ public final class LateRefundMatcher {
     /**
      * Adds a line.
      *
-     * @param place the store, till and date, as returned by {@link SaleParser#groupKey}
-     * @param firstLine the number of the first line that its order has on this day
+     * @param groupKey the store, till and date, as returned by {@link SaleParser#buildGroupKey}
+     * @param firstLine the number of the order's first line on this day
      */
-    public void add(String number, String place, long total, List<String> cells, int firstLine) {
-        int dayStart = place.lastIndexOf('\n') + 1;
-        long day = columns.has(Field.REFUNDED) && columns.has(Field.DATE) ? dayNumber(place.substring(dayStart)) : 0;
+    public void add(String number, String groupKey, long total, List<String> cells, int firstLine) {
+        int dayStart = groupKey.lastIndexOf('\n') + 1;
+        long day = columns.has(Field.REFUNDED) && columns.has(Field.DATE)
+                ? parseDayNumber(groupKey.substring(dayStart))
+                : 0;
         if (day == 0) {
             return;
         }
-        boolean hasRefund = refundCents(cells) > 0;
-        String order = number + '\n' + place.substring(0, dayStart);
+        boolean hasRefund = parseRefundCents(cells) > 0;
+        String order = number + '\n' + groupKey.substring(0, dayStart);
         long firstDay = firstDays.putIfAbsent(order, day);
         long first = firstLines.putIfAbsent(order + total, 2L * firstLine + (hasRefund ? 1 : 0));
         if (firstDay == 0 || firstDay == day) {
@@ -86,7 +88,7 @@ public final class LateRefundMatcher {
      */
     Map<Integer, Long> mergeRefunds(Map<Integer, Long> remaining) {
         Map<Integer, Long> joined = new HashMap<>();
-        for (Order order : isDetected() ? refunded.values() : List.<Order>of()) {
+        for (Order order : hasLateRefunds() ? refunded.values() : List.<Order>of()) {
             List<Integer> lines = List.copyOf(order.linesByDay().values());
             List<Long> remainders = lines.stream()
                     .map(line -> remaining.getOrDefault(line, order.total()))
@@ -109,7 +111,7 @@ public final class LateRefundMatcher {
     }
 
     /** Returns a positive number that increases with the date, or 0 if the text is not a date. */
-    private static long dayNumber(String day) {
+    private static long parseDayNumber(String day) {
         try {
             return LocalDate.parse(day).toEpochDay() - LocalDate.MIN.toEpochDay();
         } catch (DateTimeParseException e) {
@@ -118,7 +120,7 @@ public final class LateRefundMatcher {
     }
 
     /** Returns whether most order numbers that recur on another day have a refund, which makes coincidence unlikely. */
-    public boolean isDetected() {
+    public boolean hasLateRefunds() {
         return 2
                         * refunded.values().stream()
                                 .mapToInt(order -> order.linesByDay().size() - 1)

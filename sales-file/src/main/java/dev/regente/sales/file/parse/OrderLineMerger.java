@@ -62,13 +62,13 @@ public final class OrderLineMerger {
         private boolean isUnclear;
 
         /**
-         * Returns the cents that remain after refunds, or one of the special values such as {@link
-         * OrderLineMerger#SKIPPED}.
+         * Returns the number of cents that remain after refunds, or one of the special values such as
+         * {@link OrderLineMerger#SKIPPED}.
          *
-         * @param perLine whether the file gives refunds for single items, and not again for the whole order on each
-         *     line
+         * @param perLine true if each line states the refund of its own item; false if each line repeats the refund of
+         *     the whole order
          */
-        long remaining(boolean perLine) {
+        long computeRemaining(boolean perLine) {
             long refund = perLine && (refunds <= total || refundsDiffer) ? refunds : lastRefund;
             if (isSkipped || (hasVoided && !hasValidLine)) {
                 return isSkipped ? SKIPPED : VOIDED;
@@ -80,10 +80,11 @@ public final class OrderLineMerger {
     private final Columns columns;
     private final FileFormat format;
     private final SaleParser parser;
-    /** The column with the numbers of orders; -1 if each line is a sale of its own. */
+    /** The index of the order number column, or -1 if each line is a sale of its own. */
     private final int column;
     /**
-     * The first line of each order, as encoded by {@link #encodeLine}. Null unless the user gave {@code --once-per}.
+     * The first line of each order, as encoded by {@link #encodeLine}. The map is null unless the user gave
+     * {@code --once-per}.
      */
     private final HashedTextMap firstLines;
 
@@ -111,7 +112,7 @@ public final class OrderLineMerger {
         firstLines = answers.oncePer().isPresent() ? new HashedTextMap() : null;
         laterRefunds = new LateRefundMatcher(columns, format.decimals());
         paymentDateColumn = ColumnFinder.findPaymentDateColumn(columns);
-        boolean isOpen = !answers.coversOrders() && columns.has(Field.ORDER);
+        boolean isOpen = !answers.hasOrderAnswer() && columns.has(Field.ORDER);
         mergesRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !mergesRepeats && columns.mayHaveOrderTotals();
         column = answers.oncePer()
@@ -121,7 +122,7 @@ public final class OrderLineMerger {
                         : ColumnFinder.findOrderNumberColumns(columns).stream()
                                 .findFirst()
                                 .orElse(
-                                        columns.unknown().contains(0)
+                                        columns.unknownColumns().contains(0)
                                                         && columns.name(0).equals("name")
                                                 ? 0
                                                 : -1));
@@ -140,14 +141,14 @@ public final class OrderLineMerger {
         boolean lacksAmount = parser.text(Field.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? inheritCells(line) : line;
         parser.setLine(whole);
-        Item item = add(whole, number, parser.groupKey(format, dateAbove), lacksAmount);
+        Item item = add(whole, number, parser.buildGroupKey(format, dateAbove), lacksAmount);
         parser.setLine(line);
         return item;
     }
 
     private Table.Line inheritCells(Table.Line line) {
         List<String> cells = new ArrayList<>(line.cells());
-        List<Integer> shared = new ArrayList<>(columns.tills());
+        List<Integer> shared = new ArrayList<>(columns.tillColumns());
         Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
                 .filter(field -> columns.text(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.indexes(field)));
@@ -160,16 +161,16 @@ public final class OrderLineMerger {
 
     private Item add(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
         String place = number + '\n' + storeAndDay;
-        long total =
-                Money.toCents(columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
+        long total = Money.toCents(
+                columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
         InvalidLine fault = null;
         long remaining = total;
         try {
-            remaining = Money.toCents(parser.lineAmount(format));
+            remaining = Money.toCents(parser.parseLineAmount(format));
         } catch (InvalidLine e) {
             fault = e;
         }
-        long refund = laterRefunds.refundCents(line.cells());
+        long refund = laterRefunds.parseRefundCents(line.cells());
         boolean isReturn = total < 0 || (remaining < 0 && refund == 0);
         String key = place + '\n' + total + (isReturn ? "-" : "");
         boolean followsHead = firstLineOfOrder != null && key.equals(orderKey);
@@ -241,7 +242,7 @@ public final class OrderLineMerger {
     }
 
     private boolean isPriceOfItem(Table.Line line, long refund) {
-        return columns.unknown().stream()
+        return columns.unknownColumns().stream()
                 .filter(columns::isPrice)
                 .flatMap(index -> Money.parse(Columns.cell(line.cells(), index), format.decimals()).stream())
                 .anyMatch(price -> Money.toCents(price) == refund);
@@ -251,10 +252,10 @@ public final class OrderLineMerger {
      * Returns the remaining amount of each order that cannot be determined from its first line alone, by the number of
      * that line.
      */
-    public Map<Integer, Long> remaining() {
+    public Map<Integer, Long> computeRemaining() {
         boolean perLine = orders.values().stream().anyMatch(order -> order.hasSeveral && order.isPerItem);
         Map<Integer, Long> remaining = new HashMap<>();
-        orders.forEach((first, order) -> remaining.put(first, order.remaining(perLine)));
+        orders.forEach((first, order) -> remaining.put(first, order.computeRemaining(perLine)));
         Map<Integer, Long> joined = laterRefunds.mergeRefunds(remaining);
         remaining.keySet().removeIf(first -> !orders.get(first).hasSeveral);
         remaining.putAll(joined);

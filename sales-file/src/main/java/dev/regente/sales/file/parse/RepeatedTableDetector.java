@@ -32,14 +32,14 @@ public final class RepeatedTableDetector {
             + "despesas|gastos|expenses|sangrias|metas?|orcamentos?|quotes|"
             + "(ano|mes|semana|periodo) (anterior|passad[ao])|(previous|last) (year|month|week))\\b.*");
 
-    /** Titles of lists that select some of the sales. */
+    /** Matches titles of lists that show a selection of the sales, such as "Top 10". */
     private static final Pattern SELECTION = Pattern.compile(
             "(?iu).*\\b(maiores|melhores|principais|largest|biggest|highest|best|ranking|top ?\\d+)\\b.*");
 
     /** A section with more sales than this is not treated as a "top sales" list, whatever its title says. */
     private static final int MAX_LISTED = 1000;
 
-    /** Below this number of sales, equal sums may be chance. */
+    /** With fewer sales than this, two sections may have equal sums by chance. */
     private static final int MIN_SALES = 3;
 
     /** The totals of one section, or of all sections so far. */
@@ -166,8 +166,8 @@ public final class RepeatedTableDetector {
         }
     }
 
-    /** Returns the first line number of each section that must not be imported. */
-    public Set<Integer> repeatedSections() {
+    /** Ends the last section and returns the first line number of each section that must not be imported. */
+    public Set<Integer> finish() {
         endSection();
         return Set.copyOf(repeatedSections);
     }

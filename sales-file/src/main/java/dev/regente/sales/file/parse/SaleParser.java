@@ -70,7 +70,7 @@ public final class SaleParser {
     /** The latest valid date: tomorrow, because the servers may be in a later time zone. */
     private final LocalDate latestDate;
 
-    private final Cache<String> currencies = new Cache<>(Money::currency);
+    private final Cache<String> currencies = new Cache<>(Money::normalizeCurrency);
 
     private final EntryClassifier kinds;
     private Table.Line line;
@@ -91,9 +91,9 @@ public final class SaleParser {
         meanings = new ValueAnswers(columns, options.answers());
         currency = options.answers().isGuessing() ? "" : options.answers().currency();
         boolean utc = columns.hasTimesInUtc();
-        days = new Cache<>(text ->
-                ParsedDate.parseCell(utc ? ParsedDate.inUtc(text) : text, file.uses1904Dates(), options.zone()));
-        stores = new Cache<>(name -> catalog.findStore(options.answers().store(name)));
+        days = new Cache<>(text -> ParsedDate.parseCell(
+                utc ? ParsedDate.appendUtcIfUnzoned(text) : text, file.uses1904Dates(), options.zone()));
+        stores = new Cache<>(name -> catalog.findStore(options.answers().resolveStore(name)));
         sellers = new Cache<>(catalog::findSeller);
     }
 
@@ -108,11 +108,11 @@ public final class SaleParser {
         return text.indexOf('\'') < 0 ? text : CsvLine.unescape(text, file.hasSemicolons());
     }
 
-    public EntryClassifier kinds() {
+    public EntryClassifier entryClassifier() {
         return kinds;
     }
 
-    public ValueAnswers meanings() {
+    public ValueAnswers valueAnswers() {
         return meanings;
     }
 
@@ -123,18 +123,18 @@ public final class SaleParser {
     /**
      * Returns the sale in this line.
      *
-     * @param dateAbove the date for a line without one; null for the current date of the server
-     * @param id the id for a sale without one
+     * @param dateAbove the date to use if the line has no date, or null to let the server use its current date
+     * @param id the id to use if the line has no id
      */
     public SaleRow parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLine {
         checkFields(format);
         Long remaining = format.orders().get(line.number());
-        if (meanings.meaning(line.cells()) == Meaning.SKIP
+        if (meanings.findMeaning(line.cells()) == Meaning.SKIP
                 || (remaining != null && remaining == OrderLineMerger.SKIPPED)) {
-            throw skipped();
+            throw skippedError();
         }
         String store = parseStore();
-        BigDecimal amount = remaining == null ? lineAmount(format) : remainingOrderAmount(remaining, format);
+        BigDecimal amount = remaining == null ? parseLineAmount(format) : resolveOrderAmount(remaining, format);
         String given = text(Field.ID);
         if (!given.isEmpty() && !SaleIdGenerator.VALID_ID.matcher(given).matches()) {
             throw new InvalidLine(
@@ -156,8 +156,8 @@ public final class SaleParser {
         SaleDetails details = new SaleDetails(
                 amount.signum() < 0,
                 original.isEmpty() ? null : original,
-                shorten(oneLine(Field.PAYMENT), PAYMENT_LIMIT),
-                shorten(oneLine(Field.CUSTOMER), CUSTOMER_LIMIT));
+                shorten(readAsSingleLine(Field.PAYMENT), PAYMENT_LIMIT),
+                shorten(readAsSingleLine(Field.CUSTOMER), CUSTOMER_LIMIT));
         return new SaleRow(
                 line.number(),
                 given.isEmpty() ? id : given,
@@ -165,8 +165,8 @@ public final class SaleParser {
                 amount.toPlainString(),
                 parseSaleDate(format, dateAbove),
                 parseSeller(),
-                textWithinLimit(Field.PRODUCT, PRODUCT_LIMIT),
-                textWithinLimit(Field.NOTE, NOTE_LIMIT),
+                readTextWithinLimit(Field.PRODUCT, PRODUCT_LIMIT),
+                readTextWithinLimit(Field.NOTE, NOTE_LIMIT),
                 line.text(),
                 details);
     }
@@ -191,7 +191,7 @@ public final class SaleParser {
         boolean more = cells.size() > width
                 && ((!file.isWorkbook() && cells.size() > format.fields())
                         || cells.subList(width, cells.size()).stream().anyMatch(cell -> !cell.isEmpty()));
-        if (more || cells.size() <= columns.lastRequired()) {
+        if (more || cells.size() <= columns.lastRequiredIndex()) {
             throw new InvalidLine(
                     "line-fields",
                     cells.size() + " fields, not " + width
@@ -242,9 +242,9 @@ public final class SaleParser {
     }
 
     /** Returns a key made of the line's store, till and date. Order numbers are unique only within such a group. */
-    public String groupKey(FileFormat format, LocalDate dateAbove) {
+    public String buildGroupKey(FileFormat format, LocalDate dateAbove) {
         String day = text(Field.DATE);
-        List<String> till = columns.tills().stream()
+        List<String> till = columns.tillColumns().stream()
                 .map(index -> Columns.cell(line.cells(), index))
                 .toList();
         return text(Field.STORE)
@@ -253,40 +253,40 @@ public final class SaleParser {
                 + (day.isEmpty()
                         ? String.valueOf(dateAbove)
                         : parseDate(day)
-                                .flatMap(read -> read.in(format.order()))
+                                .flatMap(read -> read.resolve(format.order()))
                                 .map(LocalDate::toString)
                                 .orElse(day));
     }
 
-    private static InvalidLine skipped() {
+    private static InvalidLine skippedError() {
         return new InvalidLine(EntryClassifier.SKIPPED, "this line is skipped");
     }
 
-    private BigDecimal remainingOrderAmount(long cents, FileFormat format) throws InvalidLine {
+    private BigDecimal resolveOrderAmount(long cents, FileFormat format) throws InvalidLine {
         if (cents == OrderLineMerger.VOIDED) {
-            throw EntryClassifier.voided();
+            throw EntryClassifier.voidedError();
         }
         if (cents != OrderLineMerger.UNCLEAR) {
             return Money.fromCents(cents);
         }
         try {
-            lineAmount(format);
+            parseLineAmount(format);
         } catch (InvalidLine e) {
             if (!e.reason().equals(EntryClassifier.VOIDED)) {
                 throw e;
             }
         }
-        throw EntryClassifier.partlyRefunded("");
+        throw EntryClassifier.partlyRefundedError("");
     }
 
     /** Returns the amount of this line alone, ignoring other lines of its order. It is negative for a return. */
-    BigDecimal lineAmount(FileFormat format) throws InvalidLine {
-        Meaning meaning = meanings.meaning(line.cells());
+    BigDecimal parseLineAmount(FileFormat format) throws InvalidLine {
+        Meaning meaning = meanings.findMeaning(line.cells());
         if (meaning == Meaning.SKIP) {
-            throw skipped();
+            throw skippedError();
         }
         String written = text(Field.AMOUNT);
-        Optional<BigDecimal> read = columns.amount(line.cells(), format.decimals());
+        Optional<BigDecimal> read = columns.parseAmount(line.cells(), format.decimals());
         BigDecimal amount = read.orElse(BigDecimal.ZERO);
         if (read.isPresent() && amount.signum() == 0) {
             // A zero amount on a line with a product or other details is a free item. On an otherwise empty line it is
@@ -300,7 +300,7 @@ public final class SaleParser {
                     written);
         }
         if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
-            throw otherCurrency(written);
+            throw otherCurrencyError(written);
         }
         if (amount.signum() == 0 || (written.startsWith("00") && written.matches("00\\d+"))) {
             boolean doubtful =
@@ -317,11 +317,11 @@ public final class SaleParser {
         if (!other.isEmpty() && !other.equals(currency)) {
             throw new InvalidLine("other-currency", "{} is not the currency of the shop", text(Field.CURRENCY));
         }
-        return kinds.signedAmount(
+        return kinds.computeSignedAmount(
                 amount, meaning == null ? line.cells() : meanings.withoutAnsweredValues(line.cells()), format, meaning);
     }
 
-    private static InvalidLine otherCurrency(String written) {
+    private static InvalidLine otherCurrencyError(String written) {
         return new InvalidLine(
                 "other-currency",
                 "{} is in another currency: convert it to the shop's currency and write only the number",
@@ -337,7 +337,7 @@ public final class SaleParser {
             return dateAbove == null ? null : dateAbove.toString();
         }
         LocalDate day = parseDate(written)
-                .flatMap(read -> read.in(format.order()))
+                .flatMap(read -> read.resolve(format.order()))
                 .orElseThrow(() -> new InvalidLine("bad-date", "{} is not a valid date", written));
         if (day.isAfter(latestDate)) {
             throw new InvalidLine("future-date", "the date " + day + " is in the future", written);
@@ -380,8 +380,8 @@ public final class SaleParser {
                 : written;
     }
 
-    private String textWithinLimit(Field field, int limit) throws InvalidLine {
-        String text = oneLine(field);
+    private String readTextWithinLimit(Field field, int limit) throws InvalidLine {
+        String text = readAsSingleLine(field);
         if (text.length() > limit) {
             String name = field.name().toLowerCase(Locale.ROOT);
             throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit + " characters");
@@ -389,9 +389,9 @@ public final class SaleParser {
         return text.isEmpty() ? null : text;
     }
 
-    private String oneLine(Field field) {
+    private String readAsSingleLine(Field field) {
         String text = text(field);
-        return hasControl(text)
+        return hasControlCharacter(text)
                 ? SPACES.matcher(text)
                         .replaceAll(
                                 gap -> gap.group().contains("\n") || gap.group().contains("\r") ? " " : "$0")
@@ -399,7 +399,7 @@ public final class SaleParser {
                 : text;
     }
 
-    private static boolean hasControl(String text) {
+    private static boolean hasControlCharacter(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isISOControl(text.charAt(i))) {
                 return true;
@@ -409,8 +409,8 @@ public final class SaleParser {
     }
 
     /**
-     * Truncates a text to the limit; null if it is empty. Web shops write whole sentences into these fields, and the
-     * beginning is enough.
+     * Truncates a text to the limit, or returns null if the text is empty. Web shops write whole sentences into these
+     * fields, and the beginning is enough.
      */
     private static String shorten(String text, int limit) {
         if (text.length() <= limit) {
@@ -420,7 +420,10 @@ public final class SaleParser {
         return text.substring(0, end).strip() + "…";
     }
 
-    /** Returns whether a spreadsheet converted a code to a number and lost its last digits. */
+    /**
+     * Returns whether the product or note contains a code, such as a barcode, that a spreadsheet converted to a number
+     * in scientific notation, losing its last digits.
+     */
     public static boolean isDamaged(SaleRow row) {
         return isDamaged(row.product()) || isDamaged(row.note());
     }

@@ -52,7 +52,7 @@ public final class TotalLineDetector {
         stores = new Cache<>(catalog::hasStore);
     }
 
-    /** Adds a sale to the expected totals. */
+    /** Adds a sale to the running sums with which total lines are compared. */
     public void add(BigDecimal amount, Table.Line line) {
         sum = sum.add(amount);
         sinceTotal = sinceTotal.add(amount);
@@ -70,7 +70,7 @@ public final class TotalLineDetector {
         if (line.fault() != null) {
             return Kind.SALE;
         }
-        BigDecimal amount = columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
+        BigDecimal amount = columns.parseAmount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
         boolean matchesSum = amount.signum() != 0 && (amount.compareTo(sum) == 0 || amount.compareTo(sinceTotal) == 0);
         if (!matchesSum && stores.apply(columns.text(Field.STORE, line.cells()))) {
             return Kind.SALE;
@@ -80,19 +80,20 @@ public final class TotalLineDetector {
         boolean isBareTotal = filled.size() == 1 && matchesSum && amount.signum() > 0 && (hasMoreCells || sales > 1);
         if (isBareTotal || isTotal(line.cells(), filled, matchesSum && sales > 1)) {
             if (matchesSum || amount.signum() == 0) {
-                visitor.note("total", line.number());
+                visitor.onNote("total", line.number());
             } else {
-                visitor.note("other-total", line.number(), amount, sum);
+                visitor.onNote("other-total", line.number(), amount, sum);
             }
             sinceTotal = BigDecimal.ZERO;
             return Kind.TOTAL;
         }
-        // A lone text is a sentence, unless it starts a store's name: then the line may be a truncated sale.
+        // A line with a single text cell is a sentence, unless the text is the beginning of a store's name. In that
+        // case the line may be a truncated sale.
         if (filled.size() == 1
                 && (filled.get(0).indexOf(' ') > 0 || RepeatedTableDetector.isOtherTable(filled.get(0)))
                 && !catalog.isStorePrefix(filled.get(0))
                 && columns.text(Field.AMOUNT, line.cells()).isEmpty()) {
-            visitor.note("left-out", line.number(), SafeText.of(filled.get(0)));
+            visitor.onNote("left-out", line.number(), SafeText.of(filled.get(0)));
             return Kind.SENTENCE;
         }
         return Kind.SALE;
@@ -114,7 +115,8 @@ public final class TotalLineDetector {
         List<String> sale = Stream.of(store, columns.text(Field.DATE, cells), columns.text(Field.SELLER, cells))
                 .filter(cell -> !cell.isEmpty())
                 .toList();
-        // goods may have a name such as "Total Flex"
+        // A product may have a name such as "Total Flex", so a text that merely starts with "total" needs more
+        // evidence.
         boolean mayBeLonger = !sale.isEmpty() || matchesSum;
         return (sale.isEmpty() ? filled : sale).stream().anyMatch(cell -> isLabel(cell, mayBeLonger));
     }

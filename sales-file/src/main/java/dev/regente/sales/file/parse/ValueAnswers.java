@@ -19,7 +19,7 @@ import java.util.Set;
 public final class ValueAnswers {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
     private final Set<Integer> coveredColumns = new HashSet<>();
-    private final Cache<String> keys = new Cache<>(Answers::key);
+    private final Cache<String> keys = new Cache<>(Answers::comparisonKey);
     private final Cache<ValueCategory> categories = new Cache<>(ValueCategory::of);
 
     ValueAnswers(Columns columns, Answers answers) {
@@ -27,41 +27,41 @@ public final class ValueAnswers {
         for (Answers.Value value : answers.values()) {
             int index = indexes.computeIfAbsent(value.column(), label -> ColumnLabels.find(columns.header(), label));
             byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
-            if (category(value.value()) != ValueCategory.NOTHING && !ValueCategory.mentionsClosing(value.value())) {
+            if (categorize(value.value()) != ValueCategory.NOTHING && !ValueCategory.mentionsClosing(value.value())) {
                 coveredColumns.add(index);
             }
         }
     }
 
     /**
-     * Returns whether the user gave an answer for some value of this column. Answers about empty cells or closing lines
-     * do not count, because they imply nothing about the other values.
+     * Returns whether the user gave an answer for some value of this column. Answers about empty cells or end-of-day
+     * totals do not count, because they imply nothing about the other values.
      */
-    public boolean covers(int column) {
+    public boolean hasAnswerFor(int column) {
         return coveredColumns.contains(column);
     }
 
-    public ValueCategory category(String text) {
+    public ValueCategory categorize(String text) {
         return categories.apply(text);
     }
 
-    /** Returns the meaning of a value; null if the user gave none. */
-    public Meaning meaning(int column, String text) {
+    /** Returns how the user wants a value of a column to be treated, or null if the user gave no answer for it. */
+    public Meaning findMeaning(int column, String text) {
         Map<String, Meaning> meanings = byColumn.get(column);
         if (meanings == null) {
             return null;
         }
         Meaning meaning = meanings.get(keys.apply(text));
         boolean isOther = meaning == null
-                && (category(text) == ValueCategory.UNKNOWN || category(text) == ValueCategory.MOVEMENT);
+                && (categorize(text) == ValueCategory.UNKNOWN || categorize(text) == ValueCategory.MOVEMENT);
         return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
     }
 
-    /** Returns the meaning of a line; null if the user gave none. */
-    public Meaning meaning(List<String> cells) {
+    /** Returns how the user wants a line to be treated, or null if no answer applies to any of its cells. */
+    public Meaning findMeaning(List<String> cells) {
         Meaning found = null;
         for (int column : byColumn.keySet()) {
-            Meaning meaning = meaning(column, Columns.cell(cells, column));
+            Meaning meaning = findMeaning(column, Columns.cell(cells, column));
             found = meaning != null && (found == null || meaning.compareTo(found) > 0) ? meaning : found;
         }
         return found;
@@ -74,7 +74,7 @@ public final class ValueAnswers {
     List<String> withoutAnsweredValues(List<String> cells) {
         List<String> rest = new ArrayList<>(cells);
         for (int column : byColumn.keySet()) {
-            if (column < cells.size() && meaning(column, cells.get(column)) != null) {
+            if (column < cells.size() && findMeaning(column, cells.get(column)) != null) {
                 rest.set(column, "");
             }
         }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * asked, and never change a total: a value that is not listed leads to a question, or is shown with its sum.
  */
 public enum ValueCategory {
-    /** Says that nothing happened, such as "no" or "not refunded". */
+    /** An empty or negative value, such as "no" or "not refunded". */
     NOTHING("|no?|nao|false|falso|[-0.,]+|r\\$ ?[0.,]+|n/?a|none|null|nenhum[a]?|ningun[ao]"
             + "|(nao|sem|not|no|sin)[ _](cancel|estorn|devol|reembols|refund|return|disput|contesta|chargeback)\\w*"),
     /** A return, an exchange or a cancellation, as recognized by {@link EntryClassifier}. */
@@ -28,7 +28,7 @@ public enum ValueCategory {
      * A word such as "payment". It usually means a sale, but may mean an expense if the column also contains "sale".
      */
     SALE_OR_EXPENSE("payment|pagamento|pago|purchase|compra|entrada"),
-    /** A step in the life of an order that is, or will be, paid. */
+    /** A normal order status, such as "approved" or "shipped". The order is paid or will be paid. */
     PROGRESS(
             "(wc.|(pedido|pagamento|venda|payment|order) )?((conclu|aprov|autoriz|captur|confirm|finaliz|fatur|factur|envi|despach"
                     + "|liquid|quit|receb|realiz|efetu|efetiv|fech|cerr|emit|atend|process|complet|entreg|aprob|pag|retir|post)[ai]d[ao]s?"

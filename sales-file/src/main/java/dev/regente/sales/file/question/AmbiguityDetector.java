@@ -45,12 +45,12 @@ public final class AmbiguityDetector {
      * A line of the file and the result of parsing it.
      *
      * @param written the amount in cents as written in the file; 0 if there is none
-     * @param row the resulting sale; null if the line is not imported
-     * @param counted the cents that are imported, negative for a return
-     * @param place the store, till and date, as returned by {@code SaleParser.groupKey}
+     * @param row the resulting sale, or null if the line is not imported
+     * @param counted the imported amount in cents, which is negative for a return
+     * @param groupKey the store, till and date, as returned by {@code SaleParser.buildGroupKey}
      * @param order the number of the first line of its order; 0 if it belongs to no order
      */
-    public record Entry(List<String> cells, long written, SaleRow row, long counted, String place, int order) {}
+    public record Entry(List<String> cells, long written, SaleRow row, long counted, String groupKey, int order) {}
 
     private final Columns columns;
     private final Answers answers;
@@ -73,7 +73,7 @@ public final class AmbiguityDetector {
         answers = options.answers();
         store = options.store();
         this.decimals = decimals;
-        List<Integer> unknown = columns.unknown().stream()
+        List<Integer> unknown = columns.unknownColumns().stream()
                 .filter(index -> index < MAX_COLUMNS && !columns.isRenamed(index))
                 .toList();
         amounts = new AmountColumnDetector(columns, unknown, decimals);
@@ -97,10 +97,10 @@ public final class AmbiguityDetector {
     }
 
     /** Adds a line that is imported as a sale. */
-    public void addSale(Table.Line line, String place, boolean beginsOrder, SaleRow row) {
+    public void addSale(Table.Line line, String groupKey, boolean beginsOrder, SaleRow row) {
         long counted = Money.toCents(new BigDecimal(row.amount()));
-        Entry entry =
-                new Entry(line.cells(), written(line.cells()), row, counted, place, beginsOrder ? line.number() : 0);
+        Entry entry = new Entry(
+                line.cells(), parseWrittenCents(line.cells()), row, counted, groupKey, beginsOrder ? line.number() : 0);
         sales++;
         cents += counted;
         amounts.add(entry);
@@ -111,13 +111,14 @@ public final class AmbiguityDetector {
     }
 
     /** Adds a line that is not imported, with the reason. */
-    public void addExcluded(Table.Line line, String place, boolean beginsOrder, InvalidLine reason) {
-        Entry entry = new Entry(line.cells(), written(line.cells()), null, 0, place, beginsOrder ? line.number() : 0);
+    public void addExcluded(Table.Line line, String groupKey, boolean beginsOrder, InvalidLine reason) {
+        Entry entry = new Entry(
+                line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, beginsOrder ? line.number() : 0);
         values.add(entry, reason, false);
         if (OrderLineMerger.REFUND_REASONS.contains(reason.reason())) {
             orders.add(entry, true);
         }
-        String name = Answers.displayText(columns.text(Field.STORE, line.cells()));
+        String name = Answers.toDisplayText(columns.text(Field.STORE, line.cells()));
         if (reason.reason().equals("unknown-store") || reason.reason().equals("ambiguous-store")) {
             addUnknownStore(name, Money.fromCents(entry.written()));
         }
@@ -141,7 +142,7 @@ public final class AmbiguityDetector {
      * @param cause why this line makes its order unclear, or null
      */
     public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLine cause) {
-        long written = written(line.cells());
+        long written = parseWrittenCents(line.cells());
         if (remaining == null || remaining > 0 || cause != null) {
             long counted = cause != null ? 0 : remaining == null ? written : remaining;
             values.add(new Entry(line.cells(), written, null, counted, "", first), cause, true);
@@ -149,15 +150,15 @@ public final class AmbiguityDetector {
     }
 
     /** Adds a line that was rejected because its amount may repeat the total of its order. */
-    public void addRepeatedOrder(Table.Line line, String place) {
-        orders.add(new Entry(line.cells(), written(line.cells()), null, 0, place, 0), false);
+    public void addRepeatedOrder(Table.Line line, String groupKey) {
+        orders.add(new Entry(line.cells(), parseWrittenCents(line.cells()), null, 0, groupKey, 0), false);
     }
 
-    private long written(List<String> cells) {
-        return Money.toCents(columns.amount(cells, decimals).orElse(BigDecimal.ZERO));
+    private long parseWrittenCents(List<String> cells) {
+        return Money.toCents(columns.parseAmount(cells, decimals).orElse(BigDecimal.ZERO));
     }
 
-    public AmountColumnDetector amounts() {
+    public AmountColumnDetector amountDetector() {
         return amounts;
     }
 
@@ -182,7 +183,7 @@ public final class AmbiguityDetector {
                             .noneMatch(asked -> asked.stops() && asked.column().equals(one.column())))
                     .ifPresent(found::add);
         }
-        if (!answers.coversOrders()) {
+        if (!answers.hasOrderAnswer()) {
             orders.findQuestion(amounts.hasOtherColumns(), preview).ifPresent(found::add);
         }
         findStoreQuestion(preview).ifPresent(found::add);
@@ -190,8 +191,8 @@ public final class AmbiguityDetector {
     }
 
     /**
-     * Returns a question about store names that the servers do not know. If there is a default store, it is offered for
-     * each name, with the sales that this would add.
+     * Returns a question about store names that the servers do not know. If there is a default store, the question
+     * offers to map each name to that store, and shows the sales that the mapping would add.
      */
     Optional<ImportQuestion> findStoreQuestion(OptionPreview preview) throws IOException {
         List<ImportQuestion.Choice> choices = new ArrayList<>();
@@ -200,14 +201,14 @@ public final class AmbiguityDetector {
             List<ImportQuestion.Choice> after = store == null ? List.of() : preview.evaluate(List.of(answer));
             choices.add(after.stream()
                     .filter(all -> all.lines() > sales)
-                    .map(all -> answer.with(all.lines() - sales, all.sum().subtract(total())))
+                    .map(all -> answer.toChoice(all.lines() - sales, all.sum().subtract(total())))
                     .findFirst()
                     .orElse(lines));
         }
         return choices.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new ImportQuestion(
-                        ImportQuestion.Kind.STORE, columns.label(columns.first(Field.STORE)), false, choices));
+                        ImportQuestion.Kind.STORE, columns.label(columns.firstIndex(Field.STORE)), false, choices));
     }
 
     /**
@@ -217,17 +218,17 @@ public final class AmbiguityDetector {
     public List<ImportQuestion.Choice> explainDifference(BigDecimal expected, OptionPreview preview)
             throws IOException {
         long excess = cents - Money.toCents(expected);
-        List<ImportQuestion.Choice> found = new ArrayList<>(preview.evaluate(values.answersThatRemove(excess)));
-        found.addAll(preview.evaluate(orders.answers()));
-        found.addAll(preview.evaluate(amounts.allCandidates()));
+        List<ImportQuestion.Choice> found = new ArrayList<>(preview.evaluate(values.findAnswersThatSubtract(excess)));
+        found.addAll(preview.evaluate(orders.listCandidateAnswers()));
+        found.addAll(preview.evaluate(amounts.listAllCandidates()));
         found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
-        amounts.unusedColumns().stream()
+        amounts.findUnusedColumns().stream()
                 .filter(column -> Math.abs(Money.toCents(column.sum())) == Math.abs(excess))
                 .forEach(found::add);
         return found;
     }
 
-    public List<ColumnBreakdown> breakdowns() {
-        return values.breakdowns();
+    public List<ColumnBreakdown> buildBreakdowns() {
+        return values.buildBreakdowns();
     }
 }

@@ -24,7 +24,9 @@ import java.util.stream.Stream;
 public final class AmountColumnDetector {
     private static final int MAX_SHOWN = 10;
 
-    /** A column is no longer examined once it has more non-numeric cells than this, and more of them than amounts. */
+    /**
+     * A column is no longer examined once its non-numeric cells exceed both this limit and the number of its amounts.
+     */
     private static final int MAX_TEXTS = 10;
 
     private static final Pattern MONEY = Pattern.compile(
@@ -58,7 +60,7 @@ public final class AmountColumnDetector {
         private boolean hasCents;
         private long signed;
         private long absolute;
-        /** The sum of the chosen column in the lines in which this one has an amount. */
+        /** The sum of the chosen amount column, over the lines in which this column has a value. */
         private long chosen;
 
         private int larger;
@@ -95,7 +97,7 @@ public final class AmountColumnDetector {
     AmountColumnDetector(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        chosen = new ColumnSums(columns.first(Field.AMOUNT));
+        chosen = new ColumnSums(columns.firstIndex(Field.AMOUNT));
         unitPrices = new UnitPriceDetector(columns, decimals);
         for (int index : unknown) {
             if (!columns.isQuantity(index)
@@ -128,7 +130,7 @@ public final class AmountColumnDetector {
         return heading.matcher(columns.name(column.index)).find();
     }
 
-    private List<ColumnSums> moneyColumns() {
+    private List<ColumnSums> findMoneyColumns() {
         return others.stream()
                 .filter(column -> column.lines > column.texts)
                 .filter(column -> column.hasCents
@@ -149,7 +151,7 @@ public final class AmountColumnDetector {
     }
 
     boolean hasOtherColumns() {
-        return !moneyColumns().isEmpty();
+        return !findMoneyColumns().isEmpty();
     }
 
     static boolean isMoneyHeading(String name) {
@@ -157,51 +159,53 @@ public final class AmountColumnDetector {
     }
 
     /** Returns the options for using a column as the amount: unchanged and, for a price, multiplied by the quantity. */
-    static List<Candidate> candidates(List<String> names, List<String> labels, int index) {
+    static List<Candidate> listCandidates(List<String> names, List<String> labels, int index) {
         String label = labels.get(index);
-        Candidate plain = new Candidate(label, Answers.column(Field.AMOUNT, label));
+        Candidate plain = new Candidate(label, Answers.assignColumnRole(Field.AMOUNT, label));
         String name = names.get(index);
         boolean mayBePrice = (Headings.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
         int quantityColumn = Headings.findQuantityColumn(names);
         return mayBePrice && quantityColumn >= 0
-                ? List.of(plain, new Candidate(label + " × " + labels.get(quantityColumn), Answers.unitPrice(label)))
+                ? List.of(
+                        plain,
+                        new Candidate(label + " × " + labels.get(quantityColumn), Answers.assignUnitPriceColumn(label)))
                 : List.of(plain);
     }
 
-    private List<Candidate> candidates(Stream<Integer> indexes) {
+    private List<Candidate> listCandidates(Stream<Integer> indexes) {
         return indexes.distinct()
                 .limit(MAX_SHOWN)
                 .sorted()
-                .flatMap(index -> candidates(columns.names(), ColumnLabels.all(columns.header()), index).stream())
+                .flatMap(index -> listCandidates(columns.names(), ColumnLabels.all(columns.header()), index).stream())
                 .toList();
     }
 
     /** Returns the columns whose headings name an amount. */
-    private Stream<Integer> columnsWithAmountHeading() {
+    private Stream<Integer> findColumnsWithAmountHeading() {
         return Stream.concat(
                 Stream.of(chosen.index),
-                columns.unknown().stream().filter(index -> Field.AMOUNT.hasName(columns.name(index))));
+                columns.unknownColumns().stream().filter(index -> Field.AMOUNT.hasName(columns.name(index))));
     }
 
-    /** Returns all columns that may be the amount, the likely ones first if there are too many. */
-    private List<Candidate> candidates() {
-        return candidates(Stream.of(
-                        columnsWithAmountHeading(),
-                        alternativeColumns().stream().map(column -> column.index),
-                        moneyColumns().stream()
+    /** Returns the columns that may hold the sale amount. If there are too many, only the most likely ones are kept. */
+    private List<Candidate> listCandidates() {
+        return listCandidates(Stream.of(
+                        findColumnsWithAmountHeading(),
+                        findAlternativeColumns().stream().map(column -> column.index),
+                        findMoneyColumns().stream()
                                 .filter(column -> headingMatches(MONEY, column))
                                 .map(column -> column.index),
-                        columns.unknown().stream().filter(columns::isPrice),
-                        moneyColumns().stream().map(column -> column.index))
+                        columns.unknownColumns().stream().filter(columns::isPrice),
+                        findMoneyColumns().stream().map(column -> column.index))
                 .flatMap(indexes -> indexes));
     }
 
     /** Returns all candidate columns, plus the option of multiplying the chosen column by the quantity. */
-    List<Candidate> allCandidates() {
-        List<Candidate> all = new ArrayList<>(candidates());
+    List<Candidate> listAllCandidates() {
+        List<Candidate> all = new ArrayList<>(listCandidates());
         all.addAll(
                 Math.min(1, all.size()),
-                unitPrices.candidates().stream()
+                unitPrices.listCandidates().stream()
                         .filter(one -> !all.contains(one))
                         .toList());
         return all;
@@ -212,7 +216,7 @@ public final class AmountColumnDetector {
      * equal or because no line would be imported anyway.
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {
-        List<Candidate> open = candidates(columnsWithAmountHeading());
+        List<Candidate> open = listCandidates(findColumnsWithAmountHeading());
         boolean hasNet = open.stream()
                 .anyMatch(column ->
                         GROSS_OR_NET.matcher(Headings.normalize(column.text())).find());
@@ -220,12 +224,12 @@ public final class AmountColumnDetector {
         return choices.isEmpty() || (hasNet && choices.size() == open.size() && OptionPreview.haveSameResult(choices));
     }
 
-    private List<ColumnSums> alternativeColumns() {
-        long discounts = moneyColumns().stream()
+    private List<ColumnSums> findAlternativeColumns() {
+        long discounts = findMoneyColumns().stream()
                 .filter(this::isDiscount)
                 .mapToLong(column -> column.absolute)
                 .sum();
-        return moneyColumns().stream()
+        return findMoneyColumns().stream()
                 .filter(column -> isAlternative(column, discounts))
                 .toList();
     }
@@ -233,9 +237,11 @@ public final class AmountColumnDetector {
     /** Returns a question about the amount column if the user has not chosen one and another column is plausible. */
     Optional<ImportQuestion> findQuestion(OptionPreview preview) throws IOException {
         boolean isNet =
-                columns.hasNetAmounts() && moneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
+                columns.hasNetAmounts() && findMoneyColumns().stream().anyMatch(column -> headingMatches(FEE, column));
         boolean isAmbiguous = !columns.isAnswered(Field.AMOUNT)
-                && (isNet || unitPrices.isDetected() || !alternativeColumns().isEmpty());
+                && (isNet
+                        || unitPrices.hasUnitPrices()
+                        || !findAlternativeColumns().isEmpty());
         return isAmbiguous
                 ? Optional.of(buildQuestion(preview))
                         .filter(question -> !question.choices().isEmpty())
@@ -243,14 +249,14 @@ public final class AmountColumnDetector {
     }
 
     public ImportQuestion buildQuestion(OptionPreview preview) throws IOException {
-        List<Candidate> candidates = unitPrices.isDetected() ? allCandidates() : candidates();
+        List<Candidate> candidates = unitPrices.hasUnitPrices() ? listAllCandidates() : listCandidates();
         return new ImportQuestion(
                 ImportQuestion.Kind.AMOUNT, columns.label(chosen.index), true, preview.evaluate(candidates));
     }
 
     /** Returns the monetary columns that the import does not use, each with its sum over the imported lines. */
-    public List<ImportQuestion.Choice> unusedColumns() {
-        List<ColumnSums> moneyColumns = moneyColumns();
+    public List<ImportQuestion.Choice> findUnusedColumns() {
+        List<ColumnSums> moneyColumns = findMoneyColumns();
         return others.stream()
                 .filter(column -> moneyColumns.contains(column)
                         || (column.lines > column.texts && headingMatches(Headings.OTHER_SUM, column)))

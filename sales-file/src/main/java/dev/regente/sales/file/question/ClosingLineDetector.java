@@ -27,7 +27,7 @@ final class ClosingLineDetector {
     private static final int MAX_OPEN_DAYS = 100;
     private static final int MAX_LABELS = 200;
 
-    /** A text in a column, which may identify the closing lines. */
+    /** A column and one of its values, which together may identify the closing lines. */
     private record Label(int column, String text) {}
 
     /** Statistics of the lines that have one label. */
@@ -74,7 +74,7 @@ final class ClosingLineDetector {
 
     /** Adds a line that is imported as a sale. */
     void add(AmbiguityDetector.Entry entry) {
-        DayTotals day = openDays.computeIfAbsent(entry.place(), any -> new DayTotals());
+        DayTotals day = openDays.computeIfAbsent(entry.groupKey(), any -> new DayTotals());
         long cents = entry.counted();
         boolean isSum = cents == day.salesOfShift || cents == day.sales || cents == allSales;
         boolean isClosing = false;
@@ -82,7 +82,7 @@ final class ClosingLineDetector {
             String text = TextNormalizer.truncate(Columns.cell(entry.cells(), column));
             boolean hasClosingWord = TextNormalizer.beginsWithLetter(text) && closingWords.apply(text);
             Label label = new Label(column, text);
-            LabelStats lines = hasClosingWord ? statsFor(label) : labels.get(label);
+            LabelStats lines = hasClosingWord ? getOrCreateStats(label) : labels.get(label);
             if (lines != null) {
                 lines.count++;
                 lines.cents += cents;
@@ -102,8 +102,8 @@ final class ClosingLineDetector {
         }
     }
 
-    /** Returns the statistics for a label; null if the label is new and {@link #MAX_LABELS} has been reached. */
-    private LabelStats statsFor(Label label) {
+    /** Returns the statistics for a label, or null if the label is new and {@link #MAX_LABELS} has been reached. */
+    private LabelStats getOrCreateStats(Label label) {
         return labels.size() < MAX_LABELS ? labels.computeIfAbsent(label, any -> new LabelStats()) : labels.get(label);
     }
 
@@ -122,8 +122,9 @@ final class ClosingLineDetector {
         }
         for (int column : textColumns) {
             String text = TextNormalizer.truncate(Columns.cell(total.cells(), column));
-            LabelStats lines =
-                    text.isEmpty() || TextNormalizer.beginsWithLetter(text) ? statsFor(new Label(column, text)) : null;
+            LabelStats lines = text.isEmpty() || TextNormalizer.beginsWithLetter(text)
+                    ? getOrCreateStats(new Label(column, text))
+                    : null;
             if (lines != null) {
                 lines.daySums++;
             }
@@ -134,7 +135,7 @@ final class ClosingLineDetector {
         boolean hasSums = closingWords.apply(label.text())
                 ? lines.runningSums + lines.daySums > 0
                 : lines.daySums > 1 && lines.daySums * 2 > daysWithSeveralSales;
-        return hasSums && meanings.meaning(label.column(), label.text()) == null;
+        return hasSums && meanings.findMeaning(label.column(), label.text()) == null;
     }
 
     /** Returns a question about the first column whose values distinguish closing lines from sales, if there is one. */
@@ -143,7 +144,7 @@ final class ClosingLineDetector {
         openDays.clear();
         boolean isAnswered = labels.keySet().stream()
                 .anyMatch(label ->
-                        labels.get(label).daySums > 0 && meanings.meaning(label.column(), label.text()) != null);
+                        labels.get(label).daySums > 0 && meanings.findMeaning(label.column(), label.text()) != null);
         for (int column : textColumns) {
             String heading = columns.label(column);
             List<ImportQuestion.Choice> choices = new ArrayList<>();
@@ -153,9 +154,9 @@ final class ClosingLineDetector {
                 if (label.column() != column || !isSuspect(label, lines)) {
                     continue;
                 }
-                String value = Answers.displayText(label.text());
+                String value = Answers.toDisplayText(label.text());
                 List<String> answers =
-                        List.of(Meaning.SALE.answer(heading, value), Meaning.SKIP.answer(heading, value));
+                        List.of(Meaning.SALE.formatAnswer(heading, value), Meaning.SKIP.formatAnswer(heading, value));
                 if (closingWords.apply(label.text())) {
                     choices.add(new ImportQuestion.Choice(value, lines.count, Money.fromCents(lines.cents), answers));
                 } else if (!isAnswered) {

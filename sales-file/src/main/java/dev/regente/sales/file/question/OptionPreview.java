@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
 public record OptionPreview(FileContent content, ImportOptions options, Catalog catalog, Reader reader) {
     /** Reads a file with the given options, without looking for questions or generating ids. */
     public interface Reader {
-        /** Returns the visitor that received the sales. */
+        /** Reads the file and returns the visitor that received its sales. */
         <V extends SaleVisitor<RuntimeException>> V read(
                 FileContent content, ImportOptions options, Catalog catalog, Supplier<V> visitors) throws IOException;
     }
@@ -41,7 +41,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
 
     /** An answer to preview, and the label under which it is offered to the user. */
     record Candidate(String text, String answer) {
-        Choice with(int lines, BigDecimal sum) {
+        Choice toChoice(int lines, BigDecimal sum) {
             return new Choice(text, lines, sum, List.of(answer));
         }
     }
@@ -51,7 +51,7 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
         private BigDecimal sum = Money.fromCents(0);
 
         @Override
-        public void sale(SaleRow row) {
+        public void onSale(SaleRow row) {
             lines++;
             sum = sum.add(new BigDecimal(row.amount()));
         }
@@ -62,21 +62,21 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
         private long hash;
 
         @Override
-        public void sale(SaleRow row) {
+        public void onSale(SaleRow row) {
             hash += HashedTextList.hash(row.withoutText().toString());
         }
 
         @Override
-        public void bad(BadLine line) {
+        public void onInvalidLine(BadLine line) {
             hash += HashedTextList.hash(line.line() + " " + line.reason());
         }
     }
 
     /**
-     * Returns the answers that make no difference to the imported sales. Kinds of answers that only confirm how the
-     * file is read anyway are not tested.
+     * Returns the answers that make no difference to the imported sales. Only answers that match
+     * {@link #RESULT_CHANGING_OPTION} are tested, because the others may just confirm how the file is read by default.
      */
-    public List<String> findWithoutEffect(List<String> answers) throws IOException {
+    public List<String> findAnswersWithoutEffect(List<String> answers) throws IOException {
         List<String> tried = answers.stream()
                 .filter(answer -> RESULT_CHANGING_OPTION.matcher(answer).lookingAt())
                 .limit(MAX_PREVIEWS)
@@ -94,7 +94,8 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
                     found.add(answer);
                 }
             } catch (UnusableFile e) {
-                content.limits().checkTime(); // unless time is up, the failure shows that the answer is needed
+                // The file cannot be read without this answer, so the answer has an effect. Only a timeout is rethrown.
+                content.limits().checkTime();
             }
         }
         return found;
@@ -104,14 +105,20 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
         return reader.read(content, given, catalog, ResultHash::new).hash;
     }
 
-    /** Returns the number and sum of the sales with each answer, except for answers that would record nothing. */
+    /**
+     * Reads the file once for each candidate answer, and returns the number and total of the resulting sales. Answers
+     * that would import nothing are omitted.
+     */
     public List<Choice> evaluate(List<Candidate> candidates) throws IOException {
         return evaluateAll(candidates).stream()
                 .filter(choice -> choice.lines() > 0)
                 .toList();
     }
 
-    /** Returns the number and sum of the sales with each answer with which the file can be read. */
+    /**
+     * Works like {@link #evaluate}, but keeps answers that would import nothing. Answers that make the file unreadable
+     * are still omitted.
+     */
     List<Choice> evaluateAll(List<Candidate> candidates) throws IOException {
         List<Choice> choices = new ArrayList<>();
         for (Candidate candidate :
@@ -119,9 +126,10 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
             try {
                 ImportOptions answered = options.with(options.answers().and(List.of(candidate.answer())));
                 Total total = reader.read(content, answered, catalog, Total::new);
-                choices.add(candidate.with(total.lines, total.sum));
+                choices.add(candidate.toChoice(total.lines, total.sum));
             } catch (UnusableFile | IllegalArgumentException e) {
-                content.limits().checkTime(); // unless time is up, the failure only rules out this answer
+                // The file cannot be read with this answer, so it is not offered. Only a timeout is rethrown.
+                content.limits().checkTime();
             }
         }
         return choices;
@@ -131,13 +139,13 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
      * Returns a question about the amount column, for a file in which no heading was recognized as the amount. The list
      * is empty if no column would yield any sales.
      */
-    public List<ImportQuestion> askForAmountColumn(List<String> headings) throws IOException {
+    public List<ImportQuestion> buildAmountColumnQuestion(List<String> headings) throws IOException {
         List<String> labels = ColumnLabels.all(headings);
         List<String> names = headings.stream().map(Headings::normalize).toList();
         List<Candidate> candidates = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
             if (AmountColumnDetector.isMoneyHeading(names.get(i))) {
-                candidates.addAll(AmountColumnDetector.candidates(names, labels, i));
+                candidates.addAll(AmountColumnDetector.listCandidates(names, labels, i));
             }
         }
         List<Choice> choices = evaluate(candidates);

@@ -38,16 +38,16 @@ final class OrderTotalDetector {
 
     private static final Pattern NUMBER = Pattern.compile("(?=.*\\d)[\\w#-]{3,40}");
 
-    /** A column that may have the numbers of orders. */
+    /** A column that may contain order numbers. */
     private static final class CandidateColumn {
         private final int index;
         /**
-         * The amount of each order. Null if the heading does not indicate order numbers; then only adjacent lines are
-         * compared.
+         * The amount of each order. The map is null if the heading does not indicate order numbers; in that case only
+         * adjacent lines are compared.
          */
         private final HashedTextMap amounts;
 
-        /** Null unless the heading indicates order numbers. */
+        /** Detects refunds that are listed on later days. It is null unless the heading indicates order numbers. */
         private final LateRefundMatcher refunds;
 
         private boolean isRuledOut;
@@ -84,7 +84,7 @@ final class OrderTotalDetector {
         this.columns = columns;
         this.unknown = unknown;
         this.decimals = decimals;
-        amountColumn = columns.first(Field.AMOUNT);
+        amountColumn = columns.firstIndex(Field.AMOUNT);
         quantityColumn =
                 unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
         prices = unknown.stream().filter(columns::isPrice).toList();
@@ -106,7 +106,7 @@ final class OrderTotalDetector {
     }
 
     /** Returns the answers that may change how repeated amounts count. */
-    List<OptionPreview.Candidate> answers() {
+    List<OptionPreview.Candidate> listCandidateAnswers() {
         List<OptionPreview.Candidate> all = new ArrayList<>();
         for (CandidateColumn column : candidates) {
             String label = columns.label(column.index);
@@ -123,7 +123,7 @@ final class OrderTotalDetector {
     /**
      * Adds a line. Returns are ignored.
      *
-     * @param isImported false for a line that is refused because of its repeated amount
+     * @param isImported false if the line was rejected because of its repeated amount
      */
     void add(AmbiguityDetector.Entry entry, boolean isImported) {
         if (entry.counted() < 0 || entry.written() < 0) {
@@ -136,11 +136,11 @@ final class OrderTotalDetector {
                 continue;
             }
             if (column.refunds != null) {
-                column.refunds.add(number, entry.place(), entry.written(), entry.cells(), entries);
+                column.refunds.add(number, entry.groupKey(), entry.written(), entry.cells(), entries);
             }
             long earlier = column.amounts != null
-                    ? column.amounts.putIfAbsent(number + '\n' + entry.place(), entry.written())
-                    : previousItemAmount(column, number, entry);
+                    ? column.amounts.putIfAbsent(number + '\n' + entry.groupKey(), entry.written())
+                    : comparePreviousItem(column, number, entry);
             if (earlier == 0) {
                 column.orders++;
             } else if (earlier != entry.written() || isPriceTimesQuantity(entry)) {
@@ -155,11 +155,15 @@ final class OrderTotalDetector {
         last = entry;
     }
 
-    /** Returns the amount of the line above if that is another item or instalment under the same number, else zero. */
-    private long previousItemAmount(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
+    /**
+     * Returns the amount of the previous line if that line has the same number, store, till and date, and zero
+     * otherwise. Also rules out the column if the two lines do not look like different items or instalments of one
+     * order.
+     */
+    private long comparePreviousItem(CandidateColumn column, String number, AmbiguityDetector.Entry entry) {
         if (last == null
                 || !number.equals(Columns.cell(last.cells(), column.index))
-                || !last.place().equals(entry.place())) {
+                || !last.groupKey().equals(entry.groupKey())) {
             return 0;
         }
         column.isRuledOut = !NUMBER.matcher(number).matches() || !isOtherItem(entry);
@@ -194,7 +198,7 @@ final class OrderTotalDetector {
     /**
      * Returns a question if amounts repeat under one order number and counting them once would change the result.
      *
-     * @param hasOtherMoney whether the table has columns of money besides the amount
+     * @param hasOtherMoney whether the table has monetary columns other than the amount column
      */
     Optional<ImportQuestion> findQuestion(boolean hasOtherMoney, OptionPreview preview) throws IOException {
         if (columns.isPrice(amountColumn) && !columns.name(amountColumn).contains("total")) {
@@ -205,7 +209,7 @@ final class OrderTotalDetector {
                     && !column.isRuledOut
                     && (column.amounts != null || column.orders > 1)
                     && (hasOtherMoney || !isCoincidence(column));
-            boolean hasLaterRefunds = column.refunds != null && column.refunds.isDetected();
+            boolean hasLaterRefunds = column.refunds != null && column.refunds.hasLateRefunds();
             if (isDetected || hasLaterRefunds || column.refused > 0) {
                 String label = columns.label(column.index);
                 List<ImportQuestion.Choice> choices = preview.evaluateAll(List.of(
@@ -223,7 +227,8 @@ final class OrderTotalDetector {
 
     /**
      * Returns whether a single repeated amount is probably a coincidence. A "Total" column directly after "Quantity"
-     * usually holds item totals, and one pair of equal amounts with different quantities is too little to doubt that.
+     * usually holds item totals, and one pair of equal amounts with different quantities is too little evidence that
+     * the column holds order totals instead.
      */
     private boolean isCoincidence(CandidateColumn column) {
         return column.repeats == 1

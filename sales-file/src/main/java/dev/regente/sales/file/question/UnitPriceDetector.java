@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Detects an amount column that really holds unit prices, whatever its heading says. The sign is that a product's
+ * Detects an amount column that really holds unit prices, whatever its heading says. The evidence is that a product's
  * amount stays the same when its quantity changes.
  */
 final class UnitPriceDetector {
@@ -40,8 +40,8 @@ final class UnitPriceDetector {
         this.decimals = decimals;
         quantityColumn = columns.hasUnitPrices() ? -1 : Headings.findQuantityColumn(columns.names());
         productColumn = columns.has(Field.PRODUCT)
-                ? columns.first(Field.PRODUCT)
-                : columns.unknown().stream()
+                ? columns.firstIndex(Field.PRODUCT)
+                : columns.unknownColumns().stream()
                         .filter(index -> index != quantityColumn
                                 && PRODUCT.matcher(columns.name(index)).find())
                         .findFirst()
@@ -53,8 +53,8 @@ final class UnitPriceDetector {
         if (quantityColumn < 0 || productColumn < 0 || entry.counted() < 0) {
             return;
         }
-        String product = Answers.displayText(Columns.cell(entry.cells(), productColumn));
-        BigDecimal quantity = Money.quantity(Columns.cell(entry.cells(), quantityColumn), decimals)
+        String product = Answers.toDisplayText(Columns.cell(entry.cells(), productColumn));
+        BigDecimal quantity = Money.parseQuantity(Columns.cell(entry.cells(), quantityColumn), decimals)
                 .orElse(BigDecimal.ZERO);
         boolean hasRoom = lastSales.size() < MAX_PRODUCTS || lastSales.containsKey(product);
         if (product.isEmpty() || quantity.signum() <= 0 || !hasRoom) {
@@ -67,16 +67,19 @@ final class UnitPriceDetector {
         }
     }
 
-    boolean isDetected() {
+    boolean hasUnitPrices() {
         return sameAmounts > otherAmounts;
     }
 
-    /** Returns the answer that multiplies the amounts by the quantities; none if the table has no quantities. */
-    List<OptionPreview.Candidate> candidates() {
-        String label = columns.label(columns.first(Field.AMOUNT));
+    /**
+     * Returns the answer that multiplies the amounts by the quantities, or an empty list if the table has no
+     * quantities.
+     */
+    List<OptionPreview.Candidate> listCandidates() {
+        String label = columns.label(columns.firstIndex(Field.AMOUNT));
         return quantityColumn < 0
                 ? List.of()
                 : List.of(new OptionPreview.Candidate(
-                        label + " × " + columns.label(quantityColumn), Answers.unitPrice(label)));
+                        label + " × " + columns.label(quantityColumn), Answers.assignUnitPriceColumn(label)));
     }
 }

@@ -147,24 +147,26 @@ final class UnknownValueDetector {
     /**
      * Adds a line to the statistics of each tracked column.
      *
-     * @param reason why the line is not imported; null if it is
+     * @param reason why the line is not imported, or null if the line is imported
      * @param isAdditionalItem whether the line continues an order; then only statuses, types and refund texts that are
      *     new for the order are counted
      */
     void add(AmbiguityDetector.Entry entry, InvalidLine reason, boolean isAdditionalItem) {
         sales += reason == null ? 1 : 0;
-        int cause =
-                reason != null && ANSWERABLE.contains(reason.reason()) ? columnOf(reason.value(), entry.cells()) : -1;
+        int cause = reason != null && ANSWERABLE.contains(reason.reason())
+                ? findColumnWithValue(reason.value(), entry.cells())
+                : -1;
         if (cause >= 0 && !tracked.containsKey(cause)) {
             trackColumn(cause, Topic.OTHER);
         }
-        boolean isUnlabelledReturn = entry.counted() < 0 && !isAdditionalItem && !isExplained(entry);
+        boolean isUnlabelledReturn = entry.counted() < 0 && !isAdditionalItem && !isLabelledReturn(entry);
         for (ColumnStats column : tracked.values()) {
             boolean isOfInterest =
                     switch (column.topic) {
                         case OTHER -> false;
                         case DESCRIPTIONS -> !column.hasTooManyValues || column.isStatement;
-                        case UNKNOWN -> !column.hasTooManyValues || column.isStatement || meanings.covers(column.index);
+                        case UNKNOWN ->
+                            !column.hasTooManyValues || column.isStatement || meanings.hasAnswerFor(column.index);
                         default -> true;
                     };
             if (!isOfInterest && column.index != cause) {
@@ -180,7 +182,7 @@ final class UnknownValueDetector {
             if (isAdditionalItem && !(isAboutOrder && isNew && !text.isEmpty())) {
                 continue;
             }
-            ValueStats lines = statsFor(column, text, column.index == cause);
+            ValueStats lines = getOrCreateStats(column, text, column.index == cause);
             if (lines != null) {
                 lines.all++;
                 lines.sum += reason == null ? entry.counted() : entry.written();
@@ -196,39 +198,39 @@ final class UnknownValueDetector {
         }
     }
 
-    private int columnOf(String value, List<String> cells) {
-        String wanted = Answers.key(value);
+    private int findColumnWithValue(String value, List<String> cells) {
+        String wanted = Answers.comparisonKey(value);
         for (int i = 0; i < Math.min(cells.size(), columns.header().size()); i++) {
-            if (!cells.get(i).isEmpty() && Answers.key(cells.get(i)).equals(wanted)) {
+            if (!cells.get(i).isEmpty() && Answers.comparisonKey(cells.get(i)).equals(wanted)) {
                 return i;
             }
         }
         return -1;
     }
 
-    private boolean isExplained(AmbiguityDetector.Entry entry) {
+    private boolean isLabelledReturn(AmbiguityDetector.Entry entry) {
         return entry.row().details().original() != null
-                || meanings.meaning(entry.cells()) != null
+                || meanings.findMeaning(entry.cells()) != null
                 || entry.cells().stream()
                         .anyMatch(cell -> TextNormalizer.beginsWithLetter(cell)
-                                && meanings.category(cell) == ValueCategory.REVERSAL);
+                                && meanings.categorize(cell) == ValueCategory.REVERSAL);
     }
 
     /**
      * Returns the statistics for a value, creating them if needed. Returns null if the column has too many values to
      * track this one.
      */
-    private ValueStats statsFor(ColumnStats column, String cell, boolean isCause) {
+    private ValueStats getOrCreateStats(ColumnStats column, String cell, boolean isCause) {
         String text = TextNormalizer.truncate(cell);
         ValueStats lines = column.values.get(text);
         if (lines != null) {
             return lines;
         }
-        ValueCategory category = meanings.category(text);
+        ValueCategory category = meanings.categorize(text);
         column.isStatement |= category == ValueCategory.RECEIVED;
         if (column.values.size() >= MAX_VALUES) {
             column.hasTooManyValues = true;
-            if (meanings.meaning(column.index, text) != null || (category == ValueCategory.RECEIVED && !isCause)) {
+            if (meanings.findMeaning(column.index, text) != null || (category == ValueCategory.RECEIVED && !isCause)) {
                 return null;
             }
             if (!isCause && (category == ValueCategory.UNKNOWN || category == ValueCategory.MOVEMENT)) {
@@ -257,9 +259,9 @@ final class UnknownValueDetector {
         }
         Predicate<ValueStats> isSuspect = column.topic == Topic.REFUNDS
                 ? this::mayBeRefund
-                : unknownTypeFilter(column, values).or(lines -> isUnpaid(column, lines));
+                : createUnknownTypeFilter(column, values).or(lines -> isUnpaid(column, lines));
         List<ValueStats> open = values.stream()
-                .filter(lines -> meanings.meaning(column.index, lines.text) == null)
+                .filter(lines -> meanings.findMeaning(column.index, lines.text) == null)
                 .filter(lines -> lines.refused > 0 || isSuspect.test(lines))
                 .toList();
         if (open.isEmpty()) {
@@ -271,12 +273,12 @@ final class UnknownValueDetector {
             List<Meaning> possible = lines.sum < 0 && lines.positive == 0
                     ? List.of(Meaning.RETURN, Meaning.SKIP)
                     : List.of(Meaning.values());
-            String value = Answers.displayText(lines.text);
+            String value = Answers.toDisplayText(lines.text);
             choices.add(toChoice(
                     lines,
                     open.contains(lines)
                             ? possible.stream()
-                                    .map(meaning -> meaning.answer(label, value))
+                                    .map(meaning -> meaning.formatAnswer(label, value))
                                     .toList()
                             : List.of()));
         }
@@ -290,25 +292,28 @@ final class UnknownValueDetector {
         boolean isAboutPayment =
                 column.topic.isTypeOrStatus() || PAYING.matcher(heading).find();
         return lines.positive > 0
-                && meanings.category(lines.text) == ValueCategory.PENDING
+                && meanings.categorize(lines.text) == ValueCategory.PENDING
                 && isAboutPayment
                 && !SHIPPING.matcher(heading).find();
     }
 
-    /** Returns the answers about single values that would lower the sum by this many cents, if nothing else changes. */
-    List<OptionPreview.Candidate> answersThatRemove(long cents) {
+    /**
+     * Returns the answers about single values that would lower the imported total by {@code cents}, if nothing else
+     * changes.
+     */
+    List<OptionPreview.Candidate> findAnswersThatSubtract(long cents) {
         List<OptionPreview.Candidate> found = new ArrayList<>();
         for (ColumnStats column : tracked.values()) {
             String label = columns.label(column.index);
             for (ValueStats lines : column.values.values()) {
-                String value = Answers.displayText(lines.text);
+                String value = Answers.toDisplayText(lines.text);
                 Meaning meaning = lines.countedSum == cents
                         ? Meaning.SKIP
                         : lines.countedSum + Math.abs(lines.sum) == cents
                                 ? Meaning.RETURN
                                 : lines.countedSum - Math.abs(lines.sum) == cents ? Meaning.SALE : null;
                 if (meaning != null && TextNormalizer.beginsWithLetter(value)) {
-                    found.add(new OptionPreview.Candidate(label + ": " + value, meaning.answer(label, value)));
+                    found.add(new OptionPreview.Candidate(label + ": " + value, meaning.formatAnswer(label, value)));
                 }
             }
         }
@@ -320,12 +325,12 @@ final class UnknownValueDetector {
      * "cancelled" may mean that the refund itself was cancelled.
      */
     private boolean mayBeRefund(ValueStats lines) {
-        if (meanings.category(lines.text) == ValueCategory.NOTHING) {
+        if (meanings.categorize(lines.text) == ValueCategory.NOTHING) {
             return false;
         }
         return lines.whole > 0
                 || (lines.voided > 0
-                        && meanings.category(lines.text) == ValueCategory.REVERSAL
+                        && meanings.categorize(lines.text) == ValueCategory.REVERSAL
                         && !REFUND.matcher(TextNormalizer.normalize(lines.text)).find());
     }
 
@@ -333,8 +338,8 @@ final class UnknownValueDetector {
      * Returns a predicate for the values that may be unknown entry types: unrecognized values that share a column with
      * known types, or that occur only with negative amounts.
      */
-    private Predicate<ValueStats> unknownTypeFilter(ColumnStats column, List<ValueStats> values) {
-        boolean isAnswered = meanings.covers(column.index)
+    private Predicate<ValueStats> createUnknownTypeFilter(ColumnStats column, List<ValueStats> values) {
+        boolean isAnswered = meanings.hasAnswerFor(column.index)
                 && (column.topic != Topic.DESCRIPTIONS
                         || values.stream().anyMatch(lines -> ValueCategory.isEntryType(lines.text)));
         boolean isTypeOrStatus = column.topic.isTypeOrStatus();
@@ -365,7 +370,7 @@ final class UnknownValueDetector {
             if (lines.voided == lines.all) {
                 return false;
             }
-            return switch (meanings.category(lines.text)) {
+            return switch (meanings.categorize(lines.text)) {
                 case NOTHING, SALE, PROGRESS, PENDING, PAYMENT -> false;
                 case RECEIVED -> hasSales && hasKinds;
                 // These words are recognized, but the classifier does not act on them in every column.
@@ -382,11 +387,11 @@ final class UnknownValueDetector {
     }
 
     private boolean containsCategory(List<ValueStats> values, ValueCategory... categories) {
-        return values.stream().anyMatch(lines -> List.of(categories).contains(meanings.category(lines.text)));
+        return values.stream().anyMatch(lines -> List.of(categories).contains(meanings.categorize(lines.text)));
     }
 
     private boolean isNegativeKind(ValueStats lines) {
-        ValueCategory category = meanings.category(lines.text);
+        ValueCategory category = meanings.categorize(lines.text);
         return lines.unlabelledReturns > 0
                 && lines.positive == 0
                 && (category == ValueCategory.UNKNOWN
@@ -420,15 +425,17 @@ final class UnknownValueDetector {
         boolean isOpen = false;
         boolean stops = sales == 0;
         for (ValueStats lines : values) {
-            String code = Money.currency(lines.text);
+            String code = Money.normalizeCurrency(lines.text);
             boolean isOther =
-                    !code.isEmpty() && !code.equals(currency) && meanings.meaning(column.index, lines.text) == null;
-            String value = Answers.displayText(lines.text);
+                    !code.isEmpty() && !code.equals(currency) && meanings.findMeaning(column.index, lines.text) == null;
+            String value = Answers.toDisplayText(lines.text);
             choices.add(toChoice(
                     lines,
                     isOther
                             ? List.of(
-                                    Meaning.SKIP.answer(label, value), "currency=" + value, Answers.column(null, label))
+                                    Meaning.SKIP.formatAnswer(label, value),
+                                    "currency=" + value,
+                                    Answers.assignColumnRole(null, label))
                             : List.of()));
             isOpen |= isOther;
             stops |= isOther && lines.counted > 0;
@@ -446,16 +453,16 @@ final class UnknownValueDetector {
         int open = lines.counted + lines.refused;
         return open > 0
                 ? new ImportQuestion.Choice(
-                        Answers.displayText(lines.text),
+                        Answers.toDisplayText(lines.text),
                         open,
                         Money.fromCents(lines.countedSum + lines.refusedSum),
                         answers)
                 : new ImportQuestion.Choice(
-                        Answers.displayText(lines.text), lines.all, Money.fromCents(lines.sum), answers);
+                        Answers.toDisplayText(lines.text), lines.all, Money.fromCents(lines.sum), answers);
     }
 
     /** Returns the totals by value for the first columns that have only a few values, some of them unrecognized. */
-    List<ColumnBreakdown> breakdowns() {
+    List<ColumnBreakdown> buildBreakdowns() {
         List<ColumnBreakdown> found = new ArrayList<>();
         for (ColumnStats column : tracked.values()) {
             List<ValueStats> values = column.values.values().stream()
@@ -469,7 +476,7 @@ final class UnknownValueDetector {
             if (isFew && hasWords && isUnknown && found.size() < MAX_BREAKDOWNS) {
                 List<ImportQuestion.Choice> sums = values.stream()
                         .map(lines -> new ImportQuestion.Choice(
-                                Answers.displayText(lines.text),
+                                Answers.toDisplayText(lines.text),
                                 lines.counted,
                                 Money.fromCents(lines.countedSum),
                                 List.of()))

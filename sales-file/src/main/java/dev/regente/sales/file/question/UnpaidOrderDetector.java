@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Finds orders that may be unpaid, because they have no date of payment while others have one. */
+/** Finds orders that may be unpaid, because they have no payment date although other orders in the file have one. */
 final class UnpaidOrderDetector {
     private static final int MAX_VALUES = 10;
 
@@ -46,26 +46,26 @@ final class UnpaidOrderDetector {
         String text = Columns.cell(entry.cells(), column);
         if (TextNormalizer.hasDigit(text, '1')) {
             hasDates |= text.length() > 1;
-        } else if (meanings.category(text) == ValueCategory.NOTHING && undated.size() < MAX_VALUES) {
-            String value = Answers.displayText(text);
+        } else if (meanings.categorize(text) == ValueCategory.NOTHING && undated.size() < MAX_VALUES) {
+            String value = Answers.toDisplayText(text);
             List<String> answers = List.of(
-                    Meaning.SALE.answer(columns.label(column), value),
-                    Meaning.SKIP.answer(columns.label(column), value));
+                    Meaning.SALE.formatAnswer(columns.label(column), value),
+                    Meaning.SKIP.formatAnswer(columns.label(column), value));
             undated.merge(
                     value,
                     new ImportQuestion.Choice(value, 1, Money.fromCents(entry.counted()), answers),
                     (old, one) -> new ImportQuestion.Choice(
                             value, old.lines() + 1, old.sum().add(one.sum()), answers));
-            hasUnexplained = hasUnexplained || (entry.counted() > 0 && !isExplained(entry.cells()));
+            hasUnexplained = hasUnexplained || (entry.counted() > 0 && !isPaymentStatusKnown(entry.cells()));
         }
     }
 
     /** Returns whether another column, or an answer of the user, tells if this order was paid. */
-    private boolean isExplained(List<String> cells) {
+    private boolean isPaymentStatusKnown(List<String> cells) {
         boolean saysPaid = !columns.indexes(Field.PAID).contains(column)
                 && !columns.text(Field.PAID, cells).isEmpty();
         return saysPaid
-                || meanings.meaning(cells) != null
+                || meanings.findMeaning(cells) != null
                 || !OPEN.matcher(TextNormalizer.normalize(columns.text(Field.STATUS, cells)))
                         .matches();
     }

@@ -8,33 +8,33 @@ import java.util.regex.Pattern;
  */
 public final class CsvLine {
     /**
-     * The start of a formula, also after a semicolon: spreadsheets in Portuguese start a new field there, whatever the
-     * separator is.
+     * Matches the start of a formula at the beginning of a field or after a semicolon. Spreadsheets in Portuguese start
+     * a new field at a semicolon, whatever separator the file uses.
      */
     private static final Pattern FORMULA = Pattern.compile("(^|;[\\s\"]*)('*[=+@-])");
 
     private static final Pattern ESCAPED = Pattern.compile("(^|;[\\s\"]*)'('*[=+@-])");
 
-    /** The start of a formula, also after a comma, where spreadsheets in English start a new field. */
+    /** Like {@link #FORMULA}, but also matches after a comma, where spreadsheets in English start a new field. */
     private static final Pattern ANY_FORMULA = Pattern.compile("(^|[;,][\\s\"]*)('*[=+@-])");
 
     private static final Pattern ANY_ESCAPED = Pattern.compile("(^|[;,][\\s\"]*)'('*[=+@-])");
 
     private CsvLine() {}
 
-    /** Returns a field for a line with commas. */
+    /** Escapes and quotes a text for use as a field of a comma-separated line. */
     public static String field(String text) {
         String escaped = FORMULA.matcher(text).replaceAll("$1'$2");
-        return quoted(escaped, escaped.indexOf(',') >= 0);
+        return quoteIfNeeded(escaped, escaped.indexOf(',') >= 0);
     }
 
-    /** Returns a field for a line with semicolons. */
+    /** Escapes and quotes a text for use as a field of a semicolon-separated line. */
     public static String spreadsheetField(String text) {
         String escaped = ANY_FORMULA.matcher(text).replaceAll("$1'$2");
-        return quoted(escaped, escaped.indexOf(';') >= 0 || escaped.indexOf(',') >= 0);
+        return quoteIfNeeded(escaped, escaped.indexOf(';') >= 0 || escaped.indexOf(',') >= 0);
     }
 
-    private static String quoted(String text, boolean holdsSeparator) {
+    private static String quoteIfNeeded(String text, boolean holdsSeparator) {
         return holdsSeparator || text.indexOf('"') >= 0 ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
 

@@ -31,12 +31,15 @@ public final class HashedTextList {
         values[size++] = hash(text);
     }
 
-    /** Must be called once, after the last {@link #add} and before the first {@link #indexOf}. */
+    /**
+     * Sorts the hashes for binary search. Call this once, after the last {@link #add} and before the first
+     * {@link #indexOf}.
+     */
     public void sort() {
         Arrays.sort(values, 0, size);
     }
 
-    /** Returns the index of the first text equal to this one, or -1. */
+    /** Returns the index of the first occurrence of {@code text}, or -1 if the list does not contain it. */
     public int indexOf(String text) {
         long wanted = hash(text);
         int index = lowerBound(wanted);

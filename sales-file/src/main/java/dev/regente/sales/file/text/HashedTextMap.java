@@ -16,12 +16,12 @@ public final class HashedTextMap {
     /**
      * Stores a value for a text, unless the text already has one.
      *
-     * @param value not zero
+     * @param value the value, which must not be zero
      * @return the existing value, or zero if the text is new
      */
     public long putIfAbsent(String text, long value) {
         long key = HashedTextList.hash(text);
-        int slot = find(key);
+        int slot = findSlot(key);
         if (table[slot] != 0) {
             return table[slot + 1];
         }
@@ -33,7 +33,7 @@ public final class HashedTextMap {
         return 0;
     }
 
-    private int find(long key) {
+    private int findSlot(long key) {
         int slot = (int) (key & (table.length / 2 - 1)) * 2;
         while (table[slot] != 0 && table[slot] != key) {
             slot = (slot + 2) % table.length;
@@ -46,7 +46,7 @@ public final class HashedTextMap {
         table = new long[old.length * 2];
         for (int i = 0; i < old.length; i += 2) {
             if (old[i] != 0) {
-                int slot = find(old[i]);
+                int slot = findSlot(old[i]);
                 table[slot] = old[i];
                 table[slot + 1] = old[i + 1];
             }

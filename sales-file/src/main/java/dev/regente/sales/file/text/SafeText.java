@@ -9,6 +9,7 @@ public final class SafeText {
 
     private SafeText() {}
 
+    /** Returns the text truncated to the length limit, with each unsafe character replaced by a space. */
     public static String of(String text) {
         StringBuilder line = new StringBuilder();
         text.codePoints()
@@ -18,7 +19,10 @@ public final class SafeText {
         return line.toString().strip();
     }
 
-    /** Returns whether this is a control or format character, except the four that join and order letters and emoji. */
+    /**
+     * Returns whether a code point is a control or format character. The zero-width joiners and the direction marks
+     * (U+200C to U+200F) are allowed, because emoji and some scripts need them.
+     */
     private static boolean isUnsafe(int point) {
         return Character.isISOControl(point)
                 || (Character.getType(point) == Character.FORMAT && (point < 0x200C || point > 0x200F));
