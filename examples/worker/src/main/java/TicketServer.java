@@ -47,20 +47,20 @@ public final class TicketServer {
         }
     }
 
-    /** Answers each line of a client. */
+    /** Replies to each line that a client sends. */
     private void serve(Socket client) {
         try (client;
                 BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream()));
                 PrintStream out = new PrintStream(client.getOutputStream(), true)) {
             while (in.readLine() != null) {
-                out.println(answer());
+                out.println(issueTicketOrRedirect());
             }
         } catch (IOException e) {
             System.out.println("the connection to a client failed: " + e.getMessage());
         }
     }
 
-    private synchronized String answer() throws IOException {
+    private synchronized String issueTicketOrRedirect() throws IOException {
         try {
             AtomicLong number = new AtomicLong();
             election.runIfLeader(token -> number.set(guard.call(token, this::takeNumber)));
@@ -73,7 +73,10 @@ public final class TicketServer {
         }
     }
 
-    /** The guard runs this only for the leader with the latest token: a replaced leader cannot give a number twice. */
+    /**
+     * Increments and returns the ticket number. The guard runs this method only for the leader with the latest token,
+     * so a replaced leader cannot issue a number twice.
+     */
     private long takeNumber() throws IOException {
         long number = Files.exists(last) ? Long.parseLong(Files.readString(last)) + 1 : 1;
         Path written = Files.writeString(last.resolveSibling("ticket.new"), String.valueOf(number));

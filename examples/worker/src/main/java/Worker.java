@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** One of several nodes. Only the leader can append to a shared file; a replaced leader cannot. */
+/**
+ * A minimal node of a cluster in which only the leader appends to a shared file. A fencing guard rejects the writes of
+ * a leader that has been replaced.
+ */
 public final class Worker {
     public static void main(String[] args) throws Exception {
         int self = Integer.parseInt(args[0]);
@@ -28,11 +31,15 @@ public final class Worker {
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
         while (true) {
             try {
-                election.runIfLeader(token -> guard.run(token, () -> Files.writeString(
-                        shared.resolve("work.txt"), token + " " + self + "\n",
-                        StandardOpenOption.CREATE, StandardOpenOption.APPEND)));
+                election.runIfLeader(token -> guard.run(
+                        token,
+                        () -> Files.writeString(
+                                shared.resolve("work.txt"),
+                                token + " " + self + "\n",
+                                StandardOpenOption.CREATE,
+                                StandardOpenOption.APPEND)));
             } catch (NotLeaderException | StaleTokenException e) {
-                // another node does the work
+                // Another node is the leader and does the work.
             }
             Thread.sleep(20);
         }

@@ -25,7 +25,7 @@ final class CompletionCommand implements Runnable {
     public void run() {
         CommandLine all = new CommandLine(CommandSpec.create());
         for (Main.Command command : Main.COMMANDS) {
-            all.addSubcommand(command.name(), new CommandLine(Main.instance(command)));
+            all.addSubcommand(command.name(), new CommandLine(Main.instantiate(command)));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.print(AutoComplete.bash("regente", all));

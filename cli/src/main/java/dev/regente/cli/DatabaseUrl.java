@@ -26,8 +26,9 @@ final class DatabaseUrl {
     /**
      * Connects to a database.
      *
-     * @param passwordFile null for the password of the environment, or none
-     * @throws IOException if that fails now, and may succeed later
+     * @param passwordFile the file that contains the password, or null to use the variable REGENTE_DATABASE_PASSWORD if
+     *     it is set
+     * @throws IOException if the database cannot be reached at the moment; a later attempt may succeed
      */
     static LeaseStore open(String url, Path passwordFile) throws IOException {
         if (WITH_PASSWORD.matcher(url).find()) {

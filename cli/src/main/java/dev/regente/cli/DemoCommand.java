@@ -15,7 +15,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code regente demo}: a real cluster on this machine, one process per node, interactive or automatic. */
+/**
+ * {@code regente demo}: starts a real sales cluster on this machine, with one process per node, and runs an interactive
+ * or automatic demonstration of failover.
+ */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,
@@ -57,27 +60,27 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--rate", description = "With --auto: sales a second, all clients together (default: 100).")
     private int rate = 100;
 
-    @Option(names = "--json", paramLabel = "FILE", description = "With --auto: write the report there, as JSON.")
+    @Option(names = "--json", paramLabel = "FILE", description = "With --auto: write the report to this file, as JSON.")
     private Path json;
 
     @Option(
             names = "--no-rehearsal",
             description =
                     "Start the servers without the JVM warm-up: they are ready sooner, and their first answers are slow.")
-    private boolean unrehearsed;
+    private boolean skipWarmUp;
 
     @Option(names = "--lang", paramLabel = "pt|en", description = "Language of the menus; by default the system's.")
     private String language;
 
     @Override
     public Integer call() throws Exception {
-        between("--nodes", nodes, 3, 9);
+        requireInRange("--nodes", nodes, 3, 9);
         if (port != null) {
-            between("--port", port, 1, 65536 - nodes);
+            requireInRange("--port", port, 1, 65536 - nodes);
         }
-        between("--seconds", seconds, 10, 3600);
-        between("--clients", clients, 1, 64);
-        between("--rate", rate, 1, 5000);
+        requireInRange("--seconds", seconds, 10, 3600);
+        requireInRange("--clients", clients, 1, 64);
+        requireInRange("--rate", rate, 1, 5000);
         require(
                 language == null || language.equals("pt") || language.equals("en"),
                 "--lang must be pt or en, not " + language);
@@ -86,7 +89,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (!auto) {
             server.add("--demo-controls");
         }
-        if (unrehearsed) {
+        if (skipWarmUp) {
             server.add("--no-rehearsal");
         }
         Demo demo = new Demo(
@@ -98,14 +101,12 @@ public final class DemoCommand implements Callable<Integer> {
         return auto ? demo.runAutomatic(json) : demo.runInteractive();
     }
 
-    private void between(String option, int value, int least, int most) {
-        require(
-                value >= least && value <= most,
-                option + " must be between " + least + " and " + most + ", not " + value);
+    private void requireInRange(String option, int value, int min, int max) {
+        require(value >= min && value <= max, option + " must be between " + min + " and " + max + ", not " + value);
     }
 
-    private void require(boolean held, String message) {
-        if (!held) {
+    private void require(boolean condition, String message) {
+        if (!condition) {
             throw new ParameterException(spec.commandLine(), message);
         }
     }

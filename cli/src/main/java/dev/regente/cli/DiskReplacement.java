@@ -14,12 +14,14 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
 /**
- * {@code regente node replace}: replaces a lost disk with an empty one, and prints what it is waiting for.
+ * {@code regente node replace}: lets an empty data directory take the place of a voter's lost one, and prints what the
+ * node is waiting for.
  *
- * @param election started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
- * @param hasOwnRecord whether an event {@linkplain #showsOwnRecord has shown} that the data directory already holds votes
+ * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
+ * @param hasExistingVotes whether an event {@linkplain #indicatesExistingVotes has shown} that the data directory
+ *     already holds votes
  */
-record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStream out, PrintStream err) {
+record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, PrintStream out, PrintStream err) {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /**
@@ -28,8 +30,11 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
      */
     private static final long CONNECT_WAIT_MILLIS = 8_000;
 
-    /** What the new disk is waiting for, and the nodes that are not connected; empty if it is not waiting. */
-    static String waitReason(Explanation state) {
+    /**
+     * Describes what the node is waiting for before it may vote, and which nodes are not connected. Returns an empty
+     * string if it is not waiting.
+     */
+    static String describeWaitReason(Explanation state) {
         if (state.key().equals(Explanation.DOES_NOT_ANSWER)) {
             return "the node does not answer";
         }
@@ -49,8 +54,10 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
         return text.toString();
     }
 
-    /** Whether this event says that the disk votes already. */
-    static boolean showsOwnRecord(ElectionEvent event) {
+    /**
+     * Returns whether an event says that the data directory already holds votes, so that there is nothing to replace.
+     */
+    static boolean indicatesExistingVotes(ElectionEvent event) {
         return event.kind() == ElectionEvent.Kind.EXPLAIN
                 && event.explanation().key().equals(Explanation.NOTHING_TO_REPLACE);
     }
@@ -67,11 +74,13 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
                 if (state.key().equals(Explanation.STOPPED) || state.key().equals(Explanation.HALTED)) {
                     return fail("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
                 }
-                String reason = waitReason(state);
-                if (hasOwnRecord.getAsBoolean() || (reason.isEmpty() && voters().contains(self()))) {
-                    return finish(reason);
+                String reason = describeWaitReason(state);
+                if (hasExistingVotes.getAsBoolean()
+                        || (reason.isEmpty() && listVoters().contains(self()))) {
+                    return closeAndReport(reason);
                 }
-                if (waited >= CONNECT_WAIT_MILLIS && (!voters().contains(self()) || voters().size() == 1)) {
+                if (waited >= CONNECT_WAIT_MILLIS
+                        && (!listVoters().contains(self()) || listVoters().size() == 1)) {
                     return fail(
                             reason.isEmpty()
                                     ? Phrases.node(self()) + " is not a voter, so there is nothing to replace. Start it"
@@ -100,15 +109,19 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
         return election.config().self();
     }
 
-    private List<NodeId> voters() {
+    private List<NodeId> listVoters() {
         return new Roster(List.copyOf(election.control().members().keySet())).voters();
     }
 
-    /** @param reason why the node has no vote; empty if it has one */
-    private int finish(String reason) {
-        // makes the record durable, and delivers the last events
+    /**
+     * Closes the election, prints the result, and returns the exit status.
+     *
+     * @param reason why the node may not vote, or an empty string if it may
+     */
+    private int closeAndReport(String reason) {
+        // Closing the election makes the replacement durable, and delivers the remaining events.
         election.close();
-        if (hasOwnRecord.getAsBoolean()) {
+        if (hasExistingVotes.getAsBoolean()) {
             return fail(
                     "this data directory already holds votes, so there is nothing to replace; "
                             + (reason.isEmpty() ? "start the node without 'replace'" : reason),

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Prints the events of a node, one per line, as JSON or text. An equal explanation is printed at most every ten
+ * Prints the events of a node, one per line, as JSON or text. The same explanation is printed at most every ten
  * seconds, because a rejected peer retries ten times a second. Not thread-safe.
  */
 final class EventPrinter implements Consumer<ElectionEvent> {
@@ -39,12 +39,13 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     EventPrinter(int self, boolean json, PrintStream out) {
         this.self = self;
-        this.hasStore = self == 0; // a store gives the number later
+        // With a lease store, the node's number is 0 until the store assigns one.
+        this.hasStore = self == 0;
         this.json = json ? new EventJson(self) : null;
         this.out = out;
     }
 
-    /** Sets the number of the node, which a lease store gives at each start. */
+    /** Sets the number of the node, which a lease store assigns each time the node starts. */
     void setSelf(int number) {
         if (number != self) {
             self = number;
@@ -54,14 +55,17 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     @Override
     public void accept(ElectionEvent event) {
-        if (event.kind() == Kind.EXPLAIN && isRepeated(event)) {
+        if (event.kind() == Kind.EXPLAIN && recordAndCheckRepeated(event)) {
             return;
         }
-        out.println(json == null ? text(event) : json.line(event));
+        out.println(json == null ? formatAsText(event) : json.line(event));
         out.flush();
     }
 
-    /** Prints the state of the election as a sentence. Prints nothing as JSON, which has only events. */
+    /**
+     * Prints the state of the election as a sentence. Prints nothing in JSON mode, because that output contains only
+     * events.
+     */
     void printState(Explanation state) {
         if (json == null) {
             out.println(CLOCK.format(Instant.now()) + " Node " + self + ": " + state.toSentence());
@@ -69,7 +73,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         }
     }
 
-    private boolean isRepeated(ElectionEvent event) {
+    private boolean recordAndCheckRepeated(ElectionEvent event) {
         String words = event.explanation().toString();
         Long last = lastPrinted.get(words);
         if (last != null && event.nanos() - last < REPEAT_NANOS) {
@@ -79,11 +83,11 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         return false;
     }
 
-    private String text(ElectionEvent event) {
+    private String formatAsText(ElectionEvent event) {
         return CLOCK.format(Instant.ofEpochMilli(event.wallMillis())) + " Node " + self + describe(event);
     }
 
-    /** Returns the text that follows "Node 1". */
+    /** Describes an event as the rest of a sentence that begins with the node's name, such as "Node 1". */
     private String describe(ElectionEvent event) {
         String node = event.node() == null ? "another node" : Phrases.node(event.node());
         String token = event.term() > 0 ? " (token " + event.term() + ")" : "";

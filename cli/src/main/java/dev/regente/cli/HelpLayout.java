@@ -6,14 +6,18 @@ import picocli.CommandLine.Help;
 import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
-/** Lays out the text of {@code --help}: wraps sentences, but never an example, so that it can be pasted. */
+/**
+ * Formats the text of {@code --help}. It wraps sentences to the terminal's width, but never wraps examples, so that
+ * they can be pasted into a shell.
+ */
 final class HelpLayout {
     private HelpLayout() {}
 
-    /** Applies to the command and all its subcommands. */
+    /** Installs this layout on a command and all of its subcommands. */
     static void apply(CommandLine line) {
         Map<String, IHelpSectionRenderer> sections = line.getHelpSectionMap();
-        // a header is the command's one line in the list of its parent; its own help has the description instead
+        // A header is the one-line summary in the parent's list of commands. The command's own help shows the
+        // description instead.
         sections.put(UsageMessageSpec.SECTION_KEY_HEADER, help -> "");
         sections.put(
                 UsageMessageSpec.SECTION_KEY_DESCRIPTION,
@@ -44,7 +48,7 @@ final class HelpLayout {
         return text.toString();
     }
 
-    /** Breaks only at spaces, and at the line breaks that the text has. */
+    /** Appends a sentence to the text, wrapped at spaces and at its existing line breaks. */
     private static void wrap(Help help, String sentence, StringBuilder text) {
         int width = help.commandSpec().usageMessage().width();
         for (String paragraph : unescape(sentence).lines().toList()) {
@@ -58,7 +62,7 @@ final class HelpLayout {
         }
     }
 
-    /** The texts of picocli are format strings. */
+    /** Expands {@code %n} and {@code %%}, because picocli's help texts are format strings. */
     private static String unescape(String text) {
         return text.replace("%n", System.lineSeparator()).replace("%%", "%");
     }

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  * when a cached answer would be wrong. It polls {@code isLeader()}, and prints the first result after each pause.
  */
 final class LeadProbe {
-    private static final long MIN_GAP_NANOS = 50_000_000;
+    private static final long MIN_PAUSE_NANOS = 50_000_000;
 
     private final int self;
     private final BooleanSupplier isLeader;
@@ -30,7 +30,7 @@ final class LeadProbe {
         this.lastNanos = clock.getAsLong();
     }
 
-    /** Starts a daemon thread that asks until the process ends. */
+    /** Starts a daemon thread that polls {@code isLeader()} until the process exits. */
     void start() {
         Waits.inBackground("regente-probe", this::run);
     }
@@ -42,15 +42,18 @@ final class LeadProbe {
         }
     }
 
-    /** Reads the clock and immediately asks whether this node leads; prints the answer after a pause of the process. */
+    /**
+     * Reads the clock and immediately calls {@code isLeader()}. Prints the result if the time since the previous call
+     * shows that the process was paused.
+     */
     void probe() {
         long now = clock.getAsLong();
         boolean leads = isLeader.getAsBoolean();
-        long gap = now - lastNanos;
+        long sinceLastPoll = now - lastNanos;
         lastNanos = now;
-        if (gap >= Math.max(MIN_GAP_NANOS, 10 * intervalNanos)) {
+        if (sinceLastPoll >= Math.max(MIN_PAUSE_NANOS, 10 * intervalNanos)) {
             out.println("{\"event\":\"probe\",\"node\":" + self + ",\"isLeader\":" + leads + ",\"gapMillis\":"
-                    + gap / 1_000_000 + ",\"nanos\":" + now + "}");
+                    + sinceLastPoll / 1_000_000 + ",\"nanos\":" + now + "}");
             out.flush();
         }
     }

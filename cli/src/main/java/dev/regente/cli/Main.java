@@ -91,19 +91,20 @@ public final class Main {
         if (Boolean.getBoolean("regente.endWithParent")) {
             ProcessCluster.endWithParent();
         }
-        nameOutputEncoding();
+        setOutputEncodingProperties();
         if (System.getProperty(ADDRESS_CACHE_SECONDS) == null) {
-            // the default, 30 s, is too long while nodes wait for one whose address has changed
+            // The default of 30 s is too long when nodes are waiting for a peer whose address has changed.
             System.setProperty(ADDRESS_CACHE_SECONDS, "2");
         }
         if (args.length > 0 && args[0].equals("sim")) {
-            // files that the simulator writes contain the version
-            System.setProperty("regente.version", Version.ofProduct());
+            // The simulator writes the version into the files that it creates.
+            System.setProperty("regente.version", Version.read());
         }
         if (args.length > 0 && SERVERS.contains(args[0])) {
             exitOnFatalError(args[0]);
             if ("10".equals(Security.getProperty(FAILURE_CACHE_SECONDS))) {
-                // the JDK's default; the name of a container does not exist while it restarts
+                // Shorten the JDK's default of 10 s, because a container's host name cannot be resolved while it
+                // restarts.
                 Security.setProperty(FAILURE_CACHE_SECONDS, "1");
             }
         }
@@ -111,7 +112,8 @@ public final class Main {
         try {
             status = run(args, System.out, System.err);
         } catch (RuntimeException | Error e) {
-            // for example a missing class; the JVM itself would exit with 1, which is a result of commands
+            // Catch errors such as a missing class. The JVM would exit with status 1, which commands use for ordinary
+            // failures.
             System.err.println("regente: " + describe(e));
             status = INTERNAL_ERROR;
         }
@@ -124,7 +126,7 @@ public final class Main {
      * name, and other commands read the new one. On Windows the console's encoding differs from that of files. Java 17
      * sets neither property if the output goes to a file.
      */
-    static void nameOutputEncoding() {
+    static void setOutputEncodingProperties() {
         String old = "sun.stdout.encoding";
         String ofFiles = Charset.defaultCharset().name();
         String encoding = System.getProperty("stdout.encoding", System.getProperty(old, ofFiles));
@@ -144,7 +146,7 @@ public final class Main {
                 e.printStackTrace();
             } finally {
                 if (e instanceof Error) {
-                    // not exit(), which needs memory and may wait for the failed thread
+                    // Use halt() rather than exit(), which needs memory and may wait for the failed thread.
                     Runtime.getRuntime().halt(ExitCode.SOFTWARE);
                 }
             }
@@ -153,7 +155,7 @@ public final class Main {
 
     static int run(String[] args, PrintStream out, PrintStream err) {
         if (args.length == 0) {
-            err.print(usage());
+            err.print(formatUsage());
             return ExitCode.USAGE;
         }
         String[] rest = Arrays.copyOfRange(args, 1, args.length);
@@ -164,11 +166,11 @@ public final class Main {
                     asked[rest.length] = "--help";
                     return run(asked, out, err);
                 }
-                out.print(usage());
+                out.print(formatUsage());
                 return ExitCode.OK;
             }
             case "--version", "-V" -> {
-                out.println("regente " + Version.ofProduct() + ", Java " + System.getProperty("java.runtime.version"));
+                out.println("regente " + Version.read() + ", Java " + System.getProperty("java.runtime.version"));
                 return ExitCode.OK;
             }
             case "train" -> {
@@ -176,13 +178,15 @@ public final class Main {
             }
             default -> {
                 return isPlainRun(args)
-                        ? SimCommand.runScenario(args[2], console(out), console(err))
+                        ? SimCommand.runScenario(args[2], createConsoleWriter(out), createConsoleWriter(err))
                         : dispatch(args[0], rest, err);
             }
         }
     }
 
-    /** Whether this is {@code sim run NAME}, with nothing to parse. */
+    /**
+     * Returns whether the arguments are exactly {@code sim run NAME}, which can run without the command-line parser.
+     */
     private static boolean isPlainRun(String... args) {
         return args.length == 3
                 && args[0].equals("sim")
@@ -191,8 +195,8 @@ public final class Main {
                 && !args[2].startsWith("@");
     }
 
-    /** Writes in the encoding of {@link #nameOutputEncoding}. */
-    private static PrintWriter console(PrintStream stream) {
+    /** Returns a writer that uses the encoding that {@link #setOutputEncodingProperties} has chosen. */
+    private static PrintWriter createConsoleWriter(PrintStream stream) {
         String encoding = System.getProperty("stdout.encoding", "");
         boolean isKnown = !encoding.isEmpty() && Charset.isSupported(encoding);
         Charset fallback = encoding.equalsIgnoreCase("cp65001") ? StandardCharsets.UTF_8 : Charset.defaultCharset();
@@ -201,7 +205,7 @@ public final class Main {
 
     /**
      * Returns whether the arguments of {@code node} or {@code server} select {@link MembersCommand}. For {@code node},
-     * a misspelled action does too.
+     * a misspelled action also selects it, so that the error message lists the valid actions.
      */
     private static boolean isMembersCommand(String name, String... arguments) {
         String action = arguments.length == 0 ? "" : arguments[0];
@@ -222,18 +226,22 @@ public final class Main {
                     err.println("regente " + name + ": " + describe(e));
                     return ExitCode.USAGE;
                 }
-                Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instance(command);
-                CommandLine line = name.equals("sim") ? simulator(instance, rest) : new CommandLine(instance);
+                Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instantiate(command);
+                CommandLine line =
+                        name.equals("sim") ? createSimulatorCommandLine(instance, rest) : new CommandLine(instance);
                 return configure(line, "regente " + name).execute(rest);
             }
         }
-        err.println("regente: no command is named " + oneLine(name)
-                + Suggestions.forCommand(name).orElse("; regente --help lists them"));
+        err.println("regente: no command is named " + toSingleLine(name)
+                + Suggestions.suggestCommand(name).orElse("; regente --help lists them"));
         return ExitCode.USAGE;
     }
 
-    /** Creates only the subcommand that is called: to create all twenty takes as long as a short run. */
-    static CommandLine simulator(Object command, String... rest) {
+    /**
+     * Creates the command line of {@code regente sim} with only the requested subcommand, because creating all twenty
+     * takes as long as a short simulation.
+     */
+    static CommandLine createSimulatorCommandLine(Object command, String... rest) {
         for (Class<?> type = command.getClass(); rest.length > 0 && type != Object.class; type = type.getSuperclass()) {
             for (Class<?> subcommand :
                     type.getAnnotation(CommandLine.Command.class).subcommands()) {
@@ -248,7 +256,7 @@ public final class Main {
         return new CommandLine(command);
     }
 
-    static Object instance(Command command) {
+    static Object instantiate(Command command) {
         try {
             return Class.forName(command.className()).getDeclaredConstructor().newInstance();
         } catch (ReflectiveOperationException | LinkageError e) {
@@ -257,22 +265,23 @@ public final class Main {
     }
 
     /** Creates a command line that prints one line for every error, never a stack trace. */
-    static CommandLine commandLine(Object command, String name) {
+    static CommandLine createCommandLine(Object command, String name) {
         return configure(new CommandLine(command), name);
     }
 
     private static CommandLine configure(CommandLine line, String name) {
-        withVersion(line);
+        setVersionRecursively(line);
         HelpLayout.apply(line);
         return line.setCommandName(name)
-                .setExpandAtFiles(false) // see OptionsFiles
+                .setExpandAtFiles(false) // OptionsFiles expands them instead
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((e, args) -> {
                     CommandLine failed = e.getCommandLine();
                     String full = failed.getCommandSpec().qualifiedName();
                     failed.getErr()
-                            .println(full + ": " + missingOptionsFile(e, args).orElse(oneLine(e.getMessage()))
-                                    + Suggestions.forSubcommand(e).orElse("; " + full + " --help explains"));
+                            .println(full + ": "
+                                    + describeMissingOptionsFile(e, args).orElse(toSingleLine(e.getMessage()))
+                                    + Suggestions.suggestSubcommand(e).orElse("; " + full + " --help explains"));
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, failed, parsed) -> {
@@ -286,7 +295,7 @@ public final class Main {
      * Returns an error message if a parse error was caused by an {@code @FILE} argument whose file does not exist or
      * is unreadable.
      */
-    private static Optional<String> missingOptionsFile(CommandLine.ParameterException e, String... args) {
+    private static Optional<String> describeMissingOptionsFile(CommandLine.ParameterException e, String... args) {
         Stream<String> suspects = e instanceof CommandLine.UnmatchedArgumentException unknown
                 ? unknown.getUnmatched().stream()
                 : Arrays.stream(args).limit(1);
@@ -295,25 +304,26 @@ public final class Main {
                 .findFirst();
     }
 
-    private static void withVersion(CommandLine line) {
-        line.getCommandSpec().version("regente " + Version.ofProduct());
-        line.getSubcommands().values().forEach(Main::withVersion);
+    private static void setVersionRecursively(CommandLine line) {
+        line.getCommandSpec().version("regente " + Version.read());
+        line.getSubcommands().values().forEach(Main::setVersionRecursively);
     }
 
     private static String describe(Throwable e) {
-        return e.getMessage() == null ? e.getClass().getSimpleName() : oneLine(e.getMessage());
+        return e.getMessage() == null ? e.getClass().getSimpleName() : toSingleLine(e.getMessage());
     }
 
-    private static String oneLine(String message) {
-        // removes the Java exceptions that the command-line parser quotes, which users do not need
+    private static String toSingleLine(String message) {
+        // Remove the Java exceptions that the command-line parser quotes, because they do not help users.
         String line = String.valueOf(message)
                 .replaceAll("\\s*\\(java\\.[\\w.]*(Exception|Error):? [^)]*\\)", "")
                 .strip()
                 .replaceAll("[:;,]?\\s*\\R\\s*", "; ");
-        return TerminalText.replaceUnsafe(line, ""); // the message may quote the user's input
+        // The message may quote the user's input, so control characters are removed.
+        return TerminalText.replaceUnsafe(line, "");
     }
 
-    static String usage() {
+    static String formatUsage() {
         StringBuilder text = new StringBuilder("""
                 usage: regente COMMAND [options]
 

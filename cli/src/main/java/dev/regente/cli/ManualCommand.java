@@ -16,7 +16,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code regente manual}: serves the manual over HTTP, because a browser does not run its scripts from local files. */
+/**
+ * {@code regente manual}: serves the manual over HTTP, because a browser does not run the manual's scripts when it is
+ * opened from local files.
+ */
 @Command(
         name = "manual",
         mixinStandardHelpOptions = true,
@@ -31,7 +34,7 @@ public final class ManualCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         Path launcher = Path.of(System.getProperty("regente.launcher", "regente"));
-        Server server = serve(site(launcher.toAbsolutePath().getParent()), port);
+        Server server = startServer(findSite(launcher.toAbsolutePath().getParent()), port);
         PrintWriter out = spec.commandLine().getOut();
         out.println("The manual is at " + server.getURI() + " until you press Ctrl-C.");
         out.flush();
@@ -39,19 +42,22 @@ public final class ManualCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Finds the site from the directory of the launcher: {@code bin} of an archive, or a clone. */
-    static Path site(Path launchers) {
+    /**
+     * Finds the manual's website, given the directory of the launcher script. That is {@code bin} in a release archive,
+     * or the root of a Git clone.
+     */
+    static Path findSite(Path launchers) {
         return Stream.of(launchers.resolveSibling("manual"), launchers.resolve("release/site/target/site"))
                 .filter(site -> Files.exists(site.resolve("hashmap.json")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(missingSiteMessage(launchers)));
+                .orElseThrow(() -> new IllegalArgumentException(formatMissingSiteMessage(launchers)));
     }
 
     /**
      * Returns the error message for a missing site, which points to the Markdown pages. They are beside the launcher
      * in a clone, one level up in an archive, and in the documentation directory on Debian.
      */
-    private static String missingSiteMessage(Path launchers) {
+    private static String formatMissingSiteMessage(Path launchers) {
         Path first = Stream.of("docs", "../docs", "../../doc/regente/docs")
                 .map(docs -> launchers.resolve(docs + "/README.md").normalize())
                 .filter(Files::exists)
@@ -61,7 +67,7 @@ public final class ManualCommand implements Callable<Integer> {
                 + "; in a clone, release/site/build builds the site";
     }
 
-    static Server serve(Path site, int port) throws Exception {
+    static Server startServer(Path site, int port) throws Exception {
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException("--port is " + port + ", but a port is at most 65535");
         }

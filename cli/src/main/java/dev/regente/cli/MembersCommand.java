@@ -18,7 +18,10 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code regente node members}, {@code add}, {@code remove} and {@code move}, and the same for {@code regente server}. */
+/**
+ * Lists or changes the members of a running cluster. It implements {@code regente node members}, {@code add}, {@code
+ * remove} and {@code move}, and the same actions of {@code regente server}.
+ */
 @Command(
         name = "node",
         mixinStandardHelpOptions = true,
@@ -73,7 +76,11 @@ public final class MembersCommand implements Callable<Integer> {
     private final PrintStream out = System.out;
     private final String program;
 
-    /** @param program the command that runs the nodes: {@code node} or {@code server} */
+    /**
+     * Creates the command.
+     *
+     * @param program the command that runs the nodes: {@code node} or {@code server}
+     */
     MembersCommand(String program) {
         this.program = program;
         this.cluster = program.equals(SERVER) ? "sales" : "regente";
@@ -93,18 +100,18 @@ public final class MembersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Members members = members();
+        Members members = createMembersClient();
         boolean lists = action.equals("members");
         if (lists != (node == null)) {
             throw new IllegalArgumentException(
-                    lists ? "members takes no node" : action + " needs a node, such as " + example());
+                    lists ? "members takes no node" : action + " needs a node, such as " + exampleNodeArgument());
         }
         if (force && (lists || action.equals("move"))) {
             throw new IllegalArgumentException("--force can be used only with add and remove");
         }
         try {
             if (!lists) {
-                change(force ? members.forced() : members);
+                applyChange(force ? members.forced() : members);
                 out.println(
                         action.equals("move")
                                 ? "done: start node " + node + " there, with this address in its options"
@@ -134,16 +141,16 @@ public final class MembersCommand implements Callable<Integer> {
         }
     }
 
-    private String example() {
+    private String exampleNodeArgument() {
         return action.equals("remove") ? "2" : "4=10.0.0.4:7101";
     }
 
-    private void change(Members members) throws Members.RefusedException, InterruptedException {
+    private void applyChange(Members members) throws Members.RefusedException, InterruptedException {
         int equals = node.indexOf('=');
         String number = equals < 0 ? node : node.substring(0, equals);
         if (!number.matches("[1-9][0-9]{0,8}") || (equals < 0) != action.equals("remove")) {
-            throw new IllegalArgumentException(
-                    "'" + node + "' is not a valid argument of " + action + ": give, for example, " + example());
+            throw new IllegalArgumentException("'" + node + "' is not a valid argument of " + action
+                    + ": give, for example, " + exampleNodeArgument());
         }
         int changed = Integer.parseInt(number);
         String address = node.substring(equals + 1);
@@ -164,7 +171,7 @@ public final class MembersCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private Members members() {
+    private Members createMembersClient() {
         ElectionBuilder builder = Election.builder(cluster).peers(peers);
         security.describe(builder);
         if (id != null) {

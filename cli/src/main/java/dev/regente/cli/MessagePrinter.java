@@ -12,13 +12,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Prints the messages in a node's trace, like {@code 2 -> 3 ELECTION}, without heartbeats and acknowledgements. The event loop
- * only queues lines; if the terminal is too slow, they are dropped and counted.
+ * Prints the messages in a node's trace, like {@code 2 -> 3 ELECTION}, without heartbeats and acknowledgements. The
+ * event loop only queues lines; if the terminal is too slow, they are dropped and counted.
  */
 final class MessagePrinter implements Consumer<String> {
     static final int MAX_QUEUED = 4_096;
 
-    // patterns, because the launcher gives a node no JSON library
+    // The trace is parsed with regular expressions, because the launcher puts no JSON library on a node's class path.
     private static final Pattern SELF = Pattern.compile("\"node\":([0-9]+)");
     private static final Pattern MESSAGE =
             Pattern.compile("\\{\"type\":\"([^\"]+)\",\"text\":\"((?:[^\"\\\\]++|\\\\.)*+)\",\"(from|to)\":([0-9]+)");
@@ -43,12 +43,12 @@ final class MessagePrinter implements Consumer<String> {
 
     @Override
     public void accept(String traceLine) {
-        if (messages(traceLine).findAny().isPresent() && !queue.offer(new Line(Instant.now(), traceLine))) {
+        if (findMessages(traceLine).findAny().isPresent() && !queue.offer(new Line(Instant.now(), traceLine))) {
             dropped.incrementAndGet();
         }
     }
 
-    private static Stream<MatchResult> messages(String traceLine) {
+    private static Stream<MatchResult> findMessages(String traceLine) {
         return MESSAGE.matcher(traceLine).results().filter(message -> !MessageLabel.isRoutine(message.group(1)));
     }
 
@@ -62,7 +62,7 @@ final class MessagePrinter implements Consumer<String> {
         }
     }
 
-    /** Waits for an event, and prints the message that it received and those that it sent. */
+    /** Waits for the next trace event, and prints the messages that the node received and sent in that event. */
     void printNext() throws InterruptedException {
         Line line = queue.take();
         String self = SELF.matcher(line.json())
@@ -70,7 +70,7 @@ final class MessagePrinter implements Consumer<String> {
                 .findFirst()
                 .map(node -> node.group(1))
                 .orElse("?");
-        messages(line.json()).forEach(message -> {
+        findMessages(line.json()).forEach(message -> {
             String peer = message.group(4);
             String way = message.group(3).equals("from") ? peer + " -> " + self : self + " -> " + peer;
             out.println(EventPrinter.CLOCK.format(line.time()) + " " + way + " "

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
         })
 public final class NodeCommand implements Callable<Integer> {
 
-    enum Events {
+    enum EventFormat {
         JSON,
         TEXT
     }
@@ -90,7 +90,7 @@ public final class NodeCommand implements Callable<Integer> {
     Preemption preemption;
 
     @Option(names = "--events", defaultValue = "text", description = "How to print events: json or text (text).")
-    Events events;
+    EventFormat events;
 
     @Option(
             names = "--commands",
@@ -110,25 +110,25 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        // the events already say who leads
+        // The printed events already say who leads, so the library's log lines about it would be duplicates.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election.leader", "warn");
         CompletableFuture<String> end = new CompletableFuture<>();
 
-        EventPrinter printer = new EventPrinter(node.id, events == Events.JSON, System.out);
-        AtomicBoolean hasOwnRecord = new AtomicBoolean();
+        EventPrinter printer = new EventPrinter(node.id, events == EventFormat.JSON, System.out);
+        AtomicBoolean hasExistingVotes = new AtomicBoolean();
         AtomicReference<Election> built = new AtomicReference<>();
         Election election;
         try {
             ElectionBuilder builder = createBuilder().listener(event -> {
                 printer.setSelf(built.get().config().self().number());
                 printer.accept(event);
-                if (event.kind() == ElectionEvent.Kind.STARTED && events == Events.TEXT) {
-                    // says at once whom the node is waiting for
+                if (event.kind() == ElectionEvent.Kind.STARTED && events == EventFormat.TEXT) {
+                    // Print the state immediately, so that the user sees which peers the node is waiting for.
                     printer.printState(built.get().explain());
                 } else if (event.kind() == ElectionEvent.Kind.HALTED) {
                     end.complete(event.reason());
-                } else if (DiskReplacement.showsOwnRecord(event)) {
-                    hasOwnRecord.set(true);
+                } else if (DiskReplacement.indicatesExistingVotes(event)) {
+                    hasExistingVotes.set(true);
                 }
             });
             if (action != null) {
@@ -143,7 +143,7 @@ public final class NodeCommand implements Callable<Integer> {
             return fail(e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
         }
         if (action != null) {
-            int status = new DiskReplacement(election, hasOwnRecord::get, System.out, System.err).run();
+            int status = new DiskReplacement(election, hasExistingVotes::get, System.out, System.err).run();
             giveToOwnerOfDirectory();
             return status;
         }
@@ -188,7 +188,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (action != null && node.data == null) {
             throw new IllegalArgumentException("replace needs --data DIR, an empty directory");
         }
-        if (observation.messages && events == Events.JSON) {
+        if (observation.messages && events == EventFormat.JSON) {
             throw new IllegalArgumentException(
                     "--messages prints text; with --events json, --trace FILE has the messages as JSON");
         }

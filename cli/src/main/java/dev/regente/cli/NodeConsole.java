@@ -11,22 +11,22 @@ import java.time.Duration;
 import picocli.CommandLine.TypeConversionException;
 
 /**
- * Runs commands from an input, one per line: {@code hand-off}, {@code hand-off 2}, {@code step-down 10s}. Their results
- * appear among the events of the node.
+ * Reads and runs the commands of {@code regente node --commands}, one per line: {@code hand-off}, {@code hand-off 2} or
+ * {@code step-down 10s}. Their results appear among the events of the node.
  */
 record NodeConsole(Election election, Reader in, PrintStream errors) {
 
-    /** Starts a daemon thread that reads until the input or the process ends. */
+    /** Starts a daemon thread that runs commands until the input ends or the process exits. */
     void start() {
-        Waits.inBackground("regente-commands", this::readAll);
+        Waits.inBackground("regente-commands", this::readAndRunCommands);
     }
 
-    void readAll() {
+    void readAndRunCommands() {
         BufferedReader lines = new BufferedReader(in);
         try {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
-                    run(line.strip());
+                    runCommand(line.strip());
                 }
             }
         } catch (IOException e) {
@@ -35,21 +35,21 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored")
-    private void run(String line) {
+    private void runCommand(String line) {
         String[] words = line.split("\\s+", -1);
         if (words[0].equals("hand-off") && words.length == 1) {
             election.handOff(0);
         } else if (words[0].equals("hand-off") && words.length == 2 && words[1].matches("[1-9][0-9]{0,8}")) {
             election.handOff(Integer.parseInt(words[1]));
-        } else if (words[0].equals("step-down") && words.length == 2 && duration(words[1]) != null) {
-            election.stepDown(duration(words[1]));
+        } else if (words[0].equals("step-down") && words.length == 2 && parseDuration(words[1]) != null) {
+            election.stepDown(parseDuration(words[1]));
         } else {
             errors.println(
                     "regente node: '" + line + "' is not a command. Use one of: hand-off, hand-off 2, step-down 10s");
         }
     }
 
-    private static Duration duration(String text) {
+    private static Duration parseDuration(String text) {
         try {
             return new DurationConverter().convert(text);
         } catch (TypeConversionException e) {

@@ -24,7 +24,7 @@ final class NodeOptions {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
-    /** 0 with a lease store, which gives the node its number at the start. */
+    /** The node's number. It is 0 with a lease store, which assigns the number when the node starts. */
     @Option(names = "--id", paramLabel = "N", description = "The number of this node, 1 or more.")
     int id;
 
@@ -85,13 +85,16 @@ final class NodeOptions {
     @Mixin
     private MemberOptions memberRights;
 
-    /** Whether a lease store confirms the leader. */
+    /** Returns whether a lease store confirms the leader. */
     boolean hasStore() {
-        return store.given() != null;
+        return store.findStoreOption() != null;
     }
 
-    /** Returns the lease. A store is slower than a voter, so its default is longer. */
-    Duration lease() {
+    /**
+     * Returns the lease duration to use. The default is longer with a lease store, because a store answers more slowly
+     * than a voter.
+     */
+    Duration effectiveLease() {
         boolean isTooShort = hasStore() && !isGiven("--lease") && timing.lease().compareTo(store.defaultLease()) < 0;
         return isTooShort ? store.defaultLease() : timing.lease();
     }
@@ -103,12 +106,12 @@ final class NodeOptions {
     /**
      * Creates a builder that is configured with these options.
      *
-     * @throws IOException if its database cannot be reached now
+     * @throws IOException if the database given with {@code --database} cannot be reached at the moment
      */
     ElectionBuilder createBuilder() throws IOException {
         ElectionBuilder builder = Election.builder(cluster).algorithm(algorithm);
         timing.describe(builder);
-        builder.lease(lease());
+        builder.lease(effectiveLease());
         if (hasStore()) {
             configureStore(builder);
         } else {
@@ -127,7 +130,8 @@ final class NodeOptions {
     private void configureStore(ElectionBuilder builder) throws IOException {
         for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
             if (isGiven(option)) {
-                throw new IllegalArgumentException(option + " is for fixed nodes: leave it out with " + store.given());
+                throw new IllegalArgumentException(
+                        option + " is for fixed nodes: leave it out with " + store.findStoreOption());
             }
         }
         builder.register(store.open());

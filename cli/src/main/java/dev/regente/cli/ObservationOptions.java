@@ -110,7 +110,10 @@ final class ObservationOptions {
         }
     }
 
-    /** Starts the HTTP endpoint, if requested, before the node starts. Its address is the first event. */
+    /**
+     * Starts the HTTP endpoint, if requested, before the node starts. The endpoint's address is reported as the first
+     * event.
+     */
     void startHttp(Election election, Consumer<ElectionEvent> events) throws IOException {
         if (http == null) {
             return;
@@ -124,9 +127,9 @@ final class ObservationOptions {
         // client from occupying a thread.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
-        // the JDK's 380 KiB for each of many requests would fill the small heap of a node
+        // With the JDK's default limit of 380 KiB for headers, many concurrent requests could fill a node's small heap.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqHeaderSize", "32768");
-        // without this, each response waits 40 ms for the acknowledgement of its header
+        // Without TCP_NODELAY, each response waits 40 ms for the acknowledgement of its header.
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         InetSocketAddress address;
         try {

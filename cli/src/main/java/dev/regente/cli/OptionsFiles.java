@@ -17,17 +17,20 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces each argument {@code @FILE} before {@code --} by the words in that file. An argument that names no readable file stays, and
- * {@code @@x} becomes {@code @x}. Picocli's own expansion goes on after {@code --}, and changes values with {@code #} or {@code \}.
+ * Expands options files: replaces each argument {@code @FILE} before {@code --} with the words in that file. An
+ * argument that names no readable file is left unchanged, and {@code @@x} becomes {@code @x}. Picocli's own expansion
+ * is not used, because it continues after {@code --} and alters values that contain {@code #} or {@code \}.
  */
 final class OptionsFiles {
     private static final int MAX_BYTES = 1 << 20;
 
-    /** A word in quotes, or an option with its value in quotes, in which every backslash escapes a backslash or a quote. */
-    private static final Pattern ESCAPED = quoted("(?:(?!\\2)[^\\\\]|\\\\[\\\\\"'])*+");
+    /**
+     * Matches a quoted word, or an option with a quoted value, in which every backslash escapes a backslash or a quote.
+     */
+    private static final Pattern ESCAPED = compileQuotedPattern("(?:(?!\\2)[^\\\\]|\\\\[\\\\\"'])*+");
 
-    /** The same with any other backslashes, as in a path of Windows. */
-    private static final Pattern LITERAL = quoted("(?:(?!\\2).)*+");
+    /** Matches a quoted word or value whose backslashes are taken literally, as in a Windows path. */
+    private static final Pattern LITERAL = compileQuotedPattern("(?:(?!\\2).)*+");
 
     private static final Pattern PLAIN = Pattern.compile("\\S+");
     private static final Pattern OPEN_QUOTE = Pattern.compile("(-[^=]*=)?[\"'].*");
@@ -37,20 +40,24 @@ final class OptionsFiles {
 
     private OptionsFiles() {}
 
-    private static Pattern quoted(String content) {
+    private static Pattern compileQuotedPattern(String content) {
         return Pattern.compile("(-[^\\s=]*=|)([\"'])(" + content + ")\\2(?=[\\s#]|$)");
     }
 
-    /** @throws IllegalArgumentException if a file cannot be read, or a line of it in two ways */
+    /**
+     * Returns the arguments with all options files expanded.
+     *
+     * @throws IllegalArgumentException if a file cannot be read, or contains a malformed or ambiguous line
+     */
     static String[] expand(String... arguments) {
         OptionsFiles files = new OptionsFiles();
         for (String argument : arguments) {
-            files.add(argument, new HashSet<>());
+            files.addExpanded(argument, new HashSet<>());
         }
         return files.words.toArray(String[]::new);
     }
 
-    private void add(String word, Set<File> visited) {
+    private void addExpanded(String word, Set<File> visited) {
         optionsEnded |= word.equals("--");
         if (optionsEnded || !word.startsWith("@") || word.equals("@")) {
             words.add(word);
@@ -64,13 +71,13 @@ final class OptionsFiles {
         } else if (visited.add(file.getAbsoluteFile())) {
             List<String> lines = read(file).lines().toList();
             for (int i = 0; i < lines.size(); i++) {
-                split(lines.get(i), file + ", line " + (i + 1)).forEach(each -> add(each, visited));
+                splitIntoWords(lines.get(i), file + ", line " + (i + 1)).forEach(each -> addExpanded(each, visited));
             }
         }
     }
 
     /** Splits one line into words. Error messages do not quote the line, which may contain a password. */
-    private static List<String> split(String line, String place) {
+    private static List<String> splitIntoWords(String line, String place) {
         List<String> found = new ArrayList<>();
         Matcher plain = PLAIN.matcher(line);
         int next = 0;
@@ -115,7 +122,7 @@ final class OptionsFiles {
     }
 
     private static String decode(byte[] bytes) {
-        // Windows PowerShell writes UTF-16, with a byte-order mark
+        // Windows PowerShell writes UTF-16 with a byte order mark.
         String start = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
         if (start.equals("\u00FF\u00FE") || start.equals("\u00FE\u00FF")) {
             return new String(bytes, StandardCharsets.UTF_16);

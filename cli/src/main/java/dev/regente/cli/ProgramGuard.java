@@ -7,9 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A watchdog shell that kills the processes of a program when this process dies. The shell notices that when its input
- * is closed. Linux's parent-death signal is not enough: it is cancelled when the program changes its user, and does
- * not reach the program's children.
+ * A watchdog shell that kills the processes of a program when this process dies. The shell detects that death when its
+ * standard input is closed. Linux's parent-death signal is not enough: it is cancelled when the program changes its
+ * user, and does not reach the program's children.
  */
 final class ProgramGuard implements AutoCloseable {
     /**
@@ -35,7 +35,7 @@ final class ProgramGuard implements AutoCloseable {
 
     private final OutputStream input;
 
-    /** Starts the shell. Without one, this guard does nothing. */
+    /** Starts the watchdog shell. If this machine has no shell, the guard does nothing. */
     ProgramGuard(long mark, boolean hasShell) throws IOException {
         input = !hasShell
                 ? OutputStream.nullOutputStream()
@@ -46,7 +46,10 @@ final class ProgramGuard implements AutoCloseable {
                         .getOutputStream();
     }
 
-    /** Replaces the known processes, each given as {@code PID:START}. Returns false if the shell was killed. Thread-safe. */
+    /**
+     * Replaces the known processes, each given as {@code PID:START}. Returns false if the shell was killed.
+     * Thread-safe.
+     */
     boolean watch(List<String> processes) {
         try {
             input.write((String.join(" ", processes) + "\n").getBytes(StandardCharsets.US_ASCII));
@@ -57,13 +60,13 @@ final class ProgramGuard implements AutoCloseable {
         }
     }
 
-    /** Lets the shell kill what is left of the program, and exit. */
+    /** Closes the shell's input, so that the shell kills the program's remaining processes and exits. */
     @Override
     public void close() {
         try {
             input.close();
         } catch (IOException e) {
-            // the shell was killed
+            // The shell has already been killed.
         }
     }
 }

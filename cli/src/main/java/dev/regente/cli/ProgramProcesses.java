@@ -20,14 +20,13 @@ import java.util.stream.Stream;
  * Tracks and stops all processes of one run of a program, including those whose parent has exited. Searches run on
  * background threads, because reading {@code /proc} can take longer than a lease.
  *
- * <p>The program stays in the process group of this process, so that Ctrl-Z and a kill of the group reach it; the group therefore cannot
- * tell its processes from others. They are known as descendants of processes seen earlier, and on Linux by a random number that they
- * inherit in two places. Each covers a gap of the other:
+ * <p>The program stays in the process group of this process, so that Ctrl-Z and a kill of the group reach it. The group
+ * therefore cannot be used to identify the program's processes. They are instead recognized as descendants of processes
+ * seen earlier, and on Linux also by a marker: a random number that they inherit in two places, because neither place
+ * is reliable alone:
  *
- * <ul>
- *   <li>the environment, which {@code env -i} clears and servers overwrite with their process title;
- *   <li>the soft limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us.
- * </ul>
+ * <ul> <li>the environment, which {@code env -i} clears and servers overwrite with their process title; <li>the soft
+ * limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us. </ul>
  */
 final class ProgramProcesses implements AutoCloseable {
     private static final String VARIABLE = "REGENTE_RUN";
@@ -45,16 +44,19 @@ final class ProgramProcesses implements AutoCloseable {
     /** The longest time between two searches while the program stops. */
     private static final long SEARCH_MILLIS = 50;
 
-    /** Whether this machine has a shell for the {@link ProgramGuard}, and the {@code prlimit} of util-linux. */
+    /**
+     * The helper programs that are available on this machine: a shell for the {@link ProgramGuard}, and {@code prlimit}
+     * from util-linux.
+     */
     record Tools(boolean shell, boolean prlimit) {
         /** Finds out which of the tools work on this machine. */
         static Tools find() throws InterruptedException {
             return new Tools(
-                    works(List.of(ProgramGuard.SHELL, "-c", "exit")),
-                    LINUX && works(withLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
+                    runsSuccessfully(List.of(ProgramGuard.SHELL, "-c", "exit")),
+                    LINUX && runsSuccessfully(withLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
         }
 
-        private static boolean works(List<String> words) throws InterruptedException {
+        private static boolean runsSuccessfully(List<String> words) throws InterruptedException {
             ProcessBuilder trial =
                     new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
             try {
@@ -65,8 +67,8 @@ final class ProgramProcesses implements AutoCloseable {
         }
     }
 
-    private final long mark = new SecureRandom().nextLong(1L << 61, 1L << 62);
-    /** Parents come before their children. */
+    private final long marker = new SecureRandom().nextLong(1L << 61, 1L << 62);
+    /** The processes of the program that have been found so far. Parents come before their children. */
     private final Set<ProcessHandle> known = Collections.synchronizedSet(new LinkedHashSet<>());
 
     private final boolean hasShell;
@@ -79,11 +81,11 @@ final class ProgramProcesses implements AutoCloseable {
 
     /** Starts the program, with the input and output of this process and with more variables in its environment. */
     ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? withLockLimit(mark, command) : command);
+        ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? withLockLimit(marker, command) : command);
         builder.environment().putAll(environment);
-        builder.environment().put(VARIABLE, Long.toString(mark));
+        builder.environment().put(VARIABLE, Long.toString(marker));
         hasShell = tools.shell();
-        guard = new ProgramGuard(mark, hasShell);
+        guard = new ProgramGuard(marker, hasShell);
         try {
             main = builder.inheritIO().start();
         } catch (IOException e) {
@@ -106,16 +108,18 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /** Returns the process that was started. */
-    Process main() {
+    Process mainProcess() {
         return main;
     }
 
-    /** Returns the known processes that run now, without a search. */
-    List<ProcessHandle> known() {
+    /** Returns the known processes that are still running, without searching for new ones. */
+    List<ProcessHandle> listKnownRunning() {
         return List.copyOf(known).stream().filter(ProgramProcesses::isRunning).toList();
     }
 
-    /** Sends SIGTERM to all processes, the known ones first. Does not block. The result completes when all have exited. */
+    /**
+     * Sends SIGTERM to all processes, the known ones first. Does not block. The result completes when all have exited.
+     */
     CompletableFuture<Void> terminate() {
         stopping.complete(null);
         return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.inBackground("regente-stop", task));
@@ -128,16 +132,17 @@ final class ProgramProcesses implements AutoCloseable {
     private void terminateAndAwait() {
         // This thread has just started, so its start time is the current time on the clock of /proc. The signals
         // follow in a later tick.
-        long now = ticks(field("thread-self", START));
+        long now = parseTicks(readStatField("thread-self", START));
         LockSupport.parkNanos(TICK.toNanos());
         if (!LINUX) {
-            recordDescendants(); // nothing else finds them when their parents have exited
+            // Without /proc, descendants cannot be found any more once their parents have exited.
+            recordDescendants();
         }
-        List<ProcessHandle> first = known();
+        List<ProcessHandle> first = listKnownRunning();
         first.forEach(ProcessHandle::destroy);
         List<ProcessHandle> running = findRunning();
         running.stream()
-                .filter(each -> !first.contains(each) && LINUX && ticks(field(each.pid(), START)) <= now)
+                .filter(each -> !first.contains(each) && LINUX && parseTicks(readStatField(each.pid(), START)) <= now)
                 .forEach(ProcessHandle::destroy);
         for (; !running.isEmpty(); running = findRunning()) {
             if (isKilled) {
@@ -153,7 +158,7 @@ final class ProgramProcesses implements AutoCloseable {
         List.copyOf(known).forEach(ProcessHandle::destroyForcibly);
     }
 
-    /** Kills what is left, which is nothing unless the caller has failed. */
+    /** Kills any remaining processes. There are none unless the caller failed before it could stop the program. */
     @Override
     public void close() {
         stopping.complete(null);
@@ -163,14 +168,14 @@ final class ProgramProcesses implements AutoCloseable {
 
     /** Sends the known processes to the guard, and restarts the guard if somebody has killed it. */
     private void updateGuard() {
-        List<String> processes = known().stream()
-                .map(each -> each.pid() + ":" + field(each.pid(), START))
-                // on Linux, a process without a start time has just exited
+        List<String> processes = listKnownRunning().stream()
+                .map(each -> each.pid() + ":" + readStatField(each.pid(), START))
+                // On Linux, a process without a start time has just exited.
                 .filter(each -> !LINUX || !each.endsWith(":"))
                 .toList();
         try {
             if (!guard.watch(processes) && !stopping.isDone()) {
-                guard = new ProgramGuard(mark, hasShell);
+                guard = new ProgramGuard(marker, hasShell);
                 guard.watch(processes);
             }
         } catch (IOException e) {
@@ -188,14 +193,14 @@ final class ProgramProcesses implements AutoCloseable {
         }
     }
 
-    /** Searches for the processes that run now. */
+    /** Searches for all processes of the program that are running now. */
     private List<ProcessHandle> findRunning() {
-        List<ProcessHandle> found = search();
-        // one search misses a process that starts a child and exits meanwhile
-        return found.isEmpty() ? search() : found;
+        List<ProcessHandle> found = scanProcesses();
+        // Search twice, because one search can miss a process that starts a child and exits during the search.
+        return found.isEmpty() ? scanProcesses() : found;
     }
 
-    private List<ProcessHandle> search() {
+    private List<ProcessHandle> scanProcesses() {
         recordDescendants();
         if (LINUX) {
             ProcessHandle.allProcesses()
@@ -203,12 +208,12 @@ final class ProgramProcesses implements AutoCloseable {
                     .forEach(known::add);
         }
         updateGuard();
-        return known();
+        return listKnownRunning();
     }
 
     private boolean isMarked(ProcessHandle process) {
-        return read(process.pid(), "limits").contains(" " + mark + " ")
-                || read(process.pid(), "environ").contains(VARIABLE + "=" + mark + "\0");
+        return readProcFile(process.pid(), "limits").contains(" " + marker + " ")
+                || readProcFile(process.pid(), "environ").contains(VARIABLE + "=" + marker + "\0");
     }
 
     /**
@@ -216,25 +221,30 @@ final class ProgramProcesses implements AutoCloseable {
      * container, a zombie stays forever, because Java reaps only the processes that it started.
      */
     private static boolean isRunning(ProcessHandle process) {
-        // a process whose first thread has exited has the state of a zombie too
-        boolean zombie = field(process.pid(), 0).equals("Z")
-                && field(process.pid(), THREADS).equals("1");
+        // A process whose main thread has exited is also reported as a zombie, so check the thread count too.
+        boolean zombie = readStatField(process.pid(), 0).equals("Z")
+                && readStatField(process.pid(), THREADS).equals("1");
         return !zombie && process.isAlive();
     }
 
-    private static long ticks(String start) {
+    private static long parseTicks(String start) {
         return start.isEmpty() ? Long.MAX_VALUE : Long.parseLong(start);
     }
 
-    /** Returns a field of {@code /proc/PID/stat}, counted from the state; an empty text if there is none. */
-    private static String field(Object pid, int place) {
-        String stat = LINUX ? read(pid, "stat") : "";
+    /**
+     * Returns a field of {@code /proc/PID/stat}, counted from the state field, or an empty string if it is unavailable.
+     */
+    private static String readStatField(Object pid, int place) {
+        String stat = LINUX ? readProcFile(pid, "stat") : "";
         String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         return place < fields.length ? fields[place] : "";
     }
 
-    /** Returns a file of {@code /proc/PID}; an empty text if the process is gone or another user's. */
-    private static String read(Object pid, String file) {
+    /**
+     * Returns the content of a file in {@code /proc/PID}, or an empty string if the process has exited or belongs to
+     * another user.
+     */
+    private static String readProcFile(Object pid, String file) {
         try {
             return Files.readString(Path.of("/proc", pid.toString(), file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

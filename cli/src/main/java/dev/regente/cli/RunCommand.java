@@ -36,7 +36,7 @@ import picocli.CommandLine.Spec;
         name = "run",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        modelTransformer = RunCommand.LongLease.class,
+        modelTransformer = RunCommand.LongerDefaultLease.class,
         description = {
             "Runs a program on one of several machines: on the node that leads. Start the same command on all.",
             "The program finds its fencing token in REGENTE_TOKEN. Before the lease ends it gets SIGTERM, then SIGKILL."
@@ -77,11 +77,11 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "PROGRAM", description = "After --: the program and its arguments.")
     List<String> program;
 
-    /** Why the node has given up; null while it has not. */
+    /** The reason why the node has halted, or null while it is running. */
     private volatile String haltReason;
 
     /** Raises the default of {@code --lease}, because the lease must cover the time that the program needs to stop. */
-    static final class LongLease implements IModelTransformer {
+    static final class LongerDefaultLease implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
             OptionSpec lease = command.findOption("--lease");
@@ -96,26 +96,27 @@ public final class RunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Duration needed =
-                grace.plus(LedProcess.MARGIN).plus(node.timing.heartbeat().multipliedBy(HEARTBEATS_IN_LEASE));
+        Duration needed = grace.plus(LeaderOnlyProgram.MARGIN)
+                .plus(node.timing.heartbeat().multipliedBy(HEARTBEATS_IN_LEASE));
         if (node.hasStore()) {
-            // a store renews the lease only after a third of it, and needs time to answer
-            needed = grace.plus(LedProcess.MARGIN).multipliedBy(2);
+            // With a lease store, the lease is renewed only after a third of it has passed, and the store needs time to
+            // answer.
+            needed = grace.plus(LeaderOnlyProgram.MARGIN).multipliedBy(2);
         }
-        if (node.lease().compareTo(needed) < 0) {
+        if (node.effectiveLease().compareTo(needed) < 0) {
             throw new IllegalArgumentException("the program must end before the lease does: --grace " + grace.toMillis()
                     + "ms needs a --lease of " + needed.toMillis() + "ms or more");
         }
-        if (LedProcess.find(program.get(0)).isEmpty()) {
+        if (LeaderOnlyProgram.findExecutable(program.get(0)).isEmpty()) {
             throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
         }
         ProgramProcesses.Tools tools = ProgramProcesses.Tools.find();
-        LedProcess led =
-                new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
+        LeaderOnlyProgram runner = new LeaderOnlyProgram(
+                program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
-            // sticky: the return of a node of higher rank is no reason to restart the program
+            // Leadership is sticky, because the return of a higher-priority node is no reason to restart the program.
             ElectionBuilder builder = node.createBuilder()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
@@ -123,13 +124,14 @@ public final class RunCommand implements Callable<Integer> {
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.HALTED) {
                             haltReason = event.reason();
-                            led.close();
+                            runner.close();
                         } else if (event.kind() == ElectionEvent.Kind.HAND_OFF_WANTED) {
-                            led.setTransferWanted(true);
+                            runner.setTransferWanted(true);
                         }
                     });
             if (!node.hasStore()) {
-                builder.asksBeforeHandOff(); // only a change of the members asks for a transfer
+                // With sticky leadership, only a membership change requests a leadership transfer.
+                builder.asksBeforeHandOff();
             }
             observation.configure(node.id, builder);
             election = builder.build();
@@ -148,12 +150,12 @@ public final class RunCommand implements Callable<Integer> {
         // the election is closed.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Runnable atExit = () -> {
-            led.close();
+            runner.close();
             ended.join();
         };
         Runtime.getRuntime().addShutdownHook(new Thread(atExit, "regente-close"));
         try (election) {
-            return runWhileLeading(election, elected, led);
+            return runWhileLeading(election, elected, runner);
         } catch (IOException e) {
             printQueued("cannot start " + program.get(0) + ": " + e.getMessage());
             return ExitCode.SOFTWARE;
@@ -163,24 +165,28 @@ public final class RunCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns the status with which this process ends. */
-    private int runWhileLeading(Election election, Semaphore elected, LedProcess led)
+    /**
+     * Runs the program whenever this node leads, until the program exits by itself or the node stops. Returns the exit
+     * status for this process.
+     */
+    private int runWhileLeading(Election election, Semaphore elected, LeaderOnlyProgram runner)
             throws IOException, InterruptedException {
-        while (!led.isClosed()) {
-            if (led.isTransferWanted()) {
-                // the program has stopped; if no node takes over, it starts here again
+        while (!runner.isClosed()) {
+            if (runner.isTransferWanted()) {
+                // The program has stopped, so the transfer can go ahead. If no other node takes over, the program
+                // restarts on this node.
                 election.handOff(0).join();
-                led.setTransferWanted(false);
+                runner.setTransferWanted(false);
             }
-            Optional<Lead> lead = election.lead().filter(led::mayRun);
+            Optional<Lead> lead = election.lead().filter(runner::mayRun);
             if (lead.isEmpty()) {
-                // a lead that nearly ended may recover without a new election
+                // Poll with a timeout, because a lease that almost expired can be renewed without a new election.
                 elected.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 continue;
             }
-            led.setVariable(
+            runner.setVariable(
                     "REGENTE_NODE", Integer.toString(election.config().self().number()));
-            OptionalInt status = led.run(lead.get(), () -> leaseLeft(election));
+            OptionalInt status = runner.run(lead.get(), () -> awaitRemainingLease(election));
             if (status.isPresent()) {
                 // Supervisors treat exit status 2 as a configuration error, and would not restart the node.
                 return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
@@ -196,13 +202,13 @@ public final class RunCommand implements Callable<Integer> {
      * Returns the remaining lease. Waits briefly first, because a leader that switches to a new token has no
      * leadership for a moment.
      */
-    static Duration leaseLeft(Election election) throws InterruptedException {
+    static Duration awaitRemainingLease(Election election) throws InterruptedException {
         election.awaitLeader(TOKEN_SWITCH_WAIT);
         return election.lead().map(Lead::remaining).orElse(Duration.ZERO);
     }
 
     /**
-     * Prints a message through the log queue. Once the node runs, it must not block on standard error, which nobody
+     * Prints a message through the log queue. A running node must not block on standard error, which nobody
      * may be reading.
      */
     private void printQueued(String message) {

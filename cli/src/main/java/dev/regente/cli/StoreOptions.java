@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;
 
-/** The options that let a lease store confirm the leader, in the place of a majority of fixed nodes. */
+/**
+ * The options that select a lease store (Kubernetes or a database), which confirms the leader instead of a majority of
+ * fixed nodes.
+ */
 final class StoreOptions {
     @Option(
             names = "--kubernetes",
@@ -31,8 +34,11 @@ final class StoreOptions {
             description = "The file with the password of --database (default: the variable REGENTE_DATABASE_PASSWORD).")
     private Path password;
 
-    /** Returns the option that names a store; null if there is none. */
-    String given() {
+    /**
+     * Returns the name of the option that selects a lease store, or null if none was given. Throws if the options
+     * contradict each other.
+     */
+    String findStoreOption() {
         if (kubernetes && database != null) {
             throw new IllegalArgumentException("give --kubernetes or --database, not both");
         }
@@ -42,12 +48,14 @@ final class StoreOptions {
         return kubernetes ? "--kubernetes" : database == null ? null : "--database";
     }
 
-    /** Returns the default lease of the store that is {@link #given}, without opening it. */
+    /** Returns the default lease duration of the selected store, without opening the store. */
     Duration defaultLease() {
         return kubernetes ? KubernetesLeases.DEFAULT_LEASE : Duration.ofSeconds(3);
     }
 
-    /** Returns the store that is {@link #given}. The launcher adds its libraries to the class path only if one is. */
+    /**
+     * Opens the selected store. The launcher adds a store's libraries to the class path only if its option is given.
+     */
     LeaseStore open() throws IOException {
         return kubernetes ? KubernetesLeases.fromEnvironment() : DatabaseUrl.open(database, password);
     }

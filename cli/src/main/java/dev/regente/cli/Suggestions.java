@@ -10,29 +10,33 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Finds the command that somebody probably meant, and returns it as the end of an error message. */
+/**
+ * Suggests the command that the user probably meant. Each suggestion is worded so that it can be appended to an error
+ * message.
+ */
 final class Suggestions {
     private Suggestions() {}
 
-    /** For a misspelled command, or a subcommand that was typed without its command. */
-    static Optional<String> forCommand(String typed) {
+    /** Returns a suggestion for a misspelled command, or for a subcommand that was typed without its parent command. */
+    static Optional<String> suggestCommand(String typed) {
         Map<String, String> meanings = new LinkedHashMap<>();
         Main.COMMANDS.forEach(command -> meanings.put(command.name(), command.name()));
-        meanings.put("serve", "server"); // more likely than "sim serve"
+        // Someone who types "serve" more likely means "server" than "sim serve".
+        meanings.put("serve", "server");
         meanings.put("version", "--version");
         meanings.put("help", "--help");
         for (Main.Command command : Main.COMMANDS) {
             for (String name :
-                    new CommandLine(Main.instance(command)).getSubcommands().keySet()) {
+                    new CommandLine(Main.instantiate(command)).getSubcommands().keySet()) {
                 meanings.putIfAbsent(name, command.name() + " " + name);
             }
         }
         return SimilarWord.of(typed.toLowerCase(Locale.ROOT), List.copyOf(meanings.keySet()))
-                .map(name -> question("regente " + meanings.get(name)));
+                .map(name -> formatSuggestion("regente " + meanings.get(name)));
     }
 
-    /** For a misspelled subcommand. */
-    static Optional<String> forSubcommand(ParameterException e) {
+    /** Returns a suggestion for a misspelled subcommand. */
+    static Optional<String> suggestSubcommand(ParameterException e) {
         if (!(e instanceof UnmatchedArgumentException unmatched)
                 || unmatched.isUnknownOption()
                 || unmatched.getUnmatched().isEmpty()) {
@@ -42,10 +46,10 @@ final class Suggestions {
         return SimilarWord.of(
                         unmatched.getUnmatched().get(0),
                         List.copyOf(command.getSubcommands().keySet()))
-                .map(name -> question(command.getCommandSpec().qualifiedName() + " " + name));
+                .map(name -> formatSuggestion(command.getCommandSpec().qualifiedName() + " " + name));
     }
 
-    private static String question(String command) {
+    private static String formatSuggestion(String command) {
         return "; did you mean \"" + command + "\"?";
     }
 }

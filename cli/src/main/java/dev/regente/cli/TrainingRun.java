@@ -18,8 +18,8 @@ import java.time.Duration;
 import picocli.CommandLine.ExitCode;
 
 /**
- * Loads the classes that a node, the simulator, or any other command needs, and ends. The launcher runs it once for each JDK to create an
- * archive for class-data sharing, which makes later starts faster.
+ * Loads the classes that a node, the simulator, or any other command needs, and then exits. The launcher does this
+ * training run once for each JDK to create an archive for class-data sharing, which makes later starts faster.
  */
 final class TrainingRun {
     private static final PrintStream NULL_OUTPUT =
@@ -30,7 +30,8 @@ final class TrainingRun {
     /**
      * Runs the training.
      *
-     * @param args the kind, {@code node}, {@code sim} or {@code full}, and an empty working directory
+     * @param args the kind of training ({@code node}, {@code sim} or {@code full}), followed by an empty working
+     *     directory
      */
     static int run(String[] args) {
         if (args.length != 2) {
@@ -43,7 +44,7 @@ final class TrainingRun {
             }
         }
         if (!args[0].equals("node")) {
-            // also for labs, which run scenarios
+            // The full training runs scenarios too, because the labs use the same classes.
             Main.run(new String[] {"sim", "run", "principal-returns", "--seed=1"}, NULL_OUTPUT, NULL_OUTPUT);
             runScenarioFile(Path.of(args[1]).resolve("training.yaml"));
         }
@@ -53,7 +54,7 @@ final class TrainingRun {
         ElectionControl.rehearse(Duration.ofSeconds(2));
         String data = Path.of(args[1]).resolve("data").toString();
         try {
-            start("node", "--id", "1", "--peers", "1=127.0.0.1:0", "--data", data, "--events", "json")
+            startInBackground("node", "--id", "1", "--peers", "1=127.0.0.1:0", "--data", data, "--events", "json")
                     .join(1_000);
             return !full || startServer(data + "-server") ? ExitCode.OK : ExitCode.SOFTWARE;
         } catch (IOException e) {
@@ -64,18 +65,21 @@ final class TrainingRun {
         }
     }
 
-    /** Runs a scenario from a file and without options, which loads other classes than a bundled scenario does. */
+    /**
+     * Runs a scenario from a file and without options, because that loads different classes than running a bundled
+     * scenario.
+     */
     private static void runScenarioFile(Path file) {
         try {
             Files.writeString(file, "{ until: 3s, faults: [{ at: 1s, crash: leader, for: 1s }] }");
             Main.run(new String[] {"sim", "run", file.toString()}, NULL_OUTPUT, NULL_OUTPUT);
         } catch (IOException e) {
-            // these classes are then loaded from their jars
+            // The failure is harmless: these classes will be loaded from their jars instead of the archive.
         }
     }
 
     /** Runs a command on a daemon thread. */
-    private static Thread start(String... command) {
+    private static Thread startInBackground(String... command) {
         Thread thread = Waits.daemon(command[0], () -> Main.run(command, NULL_OUTPUT, NULL_OUTPUT));
         thread.start();
         return thread;
@@ -84,7 +88,8 @@ final class TrainingRun {
     /** Starts a sales server and waits until it is ready. */
     private static boolean startServer(String data) throws IOException, InterruptedException {
         String http = "127.0.0.1:" + FreePorts.find(1).get(0);
-        Thread server = start("server", "--id", "1", "--peers", FreePorts.peers(1), "--http", http, "--data", data);
+        Thread server =
+                startInBackground("server", "--id", "1", "--peers", FreePorts.peers(1), "--http", http, "--data", data);
         HttpClient client = HttpClient.newHttpClient();
         HttpRequest ready = HttpRequest.newBuilder(URI.create("http://" + http + "/health/ready"))
                 .timeout(Duration.ofSeconds(5))
@@ -96,7 +101,7 @@ final class TrainingRun {
                     return true;
                 }
             } catch (ConnectException e) {
-                // the server does not listen yet
+                // The server is not listening yet.
             }
         }
         return false;

@@ -5,11 +5,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
-/** The version of the product, from a file that the build writes. */
+/** Reads Regente's version from a resource that the build generates. */
 final class Version {
     private Version() {}
 
-    static String ofProduct() {
+    static String read() {
         try (InputStream in = Version.class.getResourceAsStream("version.txt")) {
             if (in == null) {
                 throw new IllegalStateException("this build has no version.txt");

@@ -48,7 +48,7 @@ class DemoCommandIT {
     void invalidCommandLineIsRejectedInOneLine(String option, String value, String message) {
         StringWriter err = new StringWriter();
 
-        int status = Main.commandLine(new DemoCommand(), "regente demo")
+        int status = Main.createCommandLine(new DemoCommand(), "regente demo")
                 .setErr(new PrintWriter(err))
                 .execute("--auto", option, value);
 

@@ -16,21 +16,21 @@ class DiskReplacementTest {
 
     @Test
     void waitReasonNamesCauseAndIgnoresElapsedTime() {
-        assertThat(DiskReplacement.waitReason(state(4)))
+        assertThat(DiskReplacement.describeWaitReason(state(4)))
                 .isEqualTo(
                         "it is replacing a lost disk, and is waiting to hear from nodes 2 and 3; node 3: it has not connected yet")
-                .isEqualTo(DiskReplacement.waitReason(state(104)));
+                .isEqualTo(DiskReplacement.describeWaitReason(state(104)));
     }
 
     @Test
     void nodeThatDoesNotAnswerIsStillWaiting() {
-        assertThat(DiskReplacement.waitReason(Explanation.of("does-not-answer")))
+        assertThat(DiskReplacement.describeWaitReason(Explanation.of("does-not-answer")))
                 .isNotEmpty();
     }
 
     @Test
     void admittedNodeWaitsForNothing() {
-        assertThat(DiskReplacement.waitReason(
+        assertThat(DiskReplacement.describeWaitReason(
                         Explanation.of("follows").with("leader", "n3").with("n1", "closed")))
                 .isEmpty();
     }

@@ -104,7 +104,7 @@ class EmbeddingExampleIT {
     @Test
     void ticketServerGivesEachNumberOnce() throws Exception {
         String classPath = compileWithPackagedLibrary();
-        int basePort = LocalCluster.freePort(3) - 1;
+        int basePort = LocalCluster.findFreeBasePort(3) - 1;
         String peers = FreePorts.peers(3);
         for (int id = 1; id <= 3; id++) {
             start(id, classPath, "TicketServer", "" + id, peers, directory.toString(), "" + basePort);

@@ -21,7 +21,7 @@ class InstallationTest {
     @TempDir
     Path directory;
 
-    private final CommandLine server = Main.commandLine(new ServerCommand(), "regente server");
+    private final CommandLine server = Main.createCommandLine(new ServerCommand(), "regente server");
 
     @Test
     void exampleOfOptionsIsAccepted() throws IOException {

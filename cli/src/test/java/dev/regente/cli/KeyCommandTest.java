@@ -20,7 +20,7 @@ class KeyCommandTest {
     private final StringWriter err = new StringWriter();
 
     private int execute(String... args) {
-        CommandLine line = Main.commandLine(new KeyCommand(), "regente key");
+        CommandLine line = Main.createCommandLine(new KeyCommand(), "regente key");
         line.setOut(new PrintWriter(out));
         line.setErr(new PrintWriter(err));
         return line.execute(args);

@@ -79,9 +79,9 @@ class MainTest {
 
     @Test
     void usageSaysWhatRegenteIsAndListsEveryCommand() {
-        assertThat(Main.usage()).contains("Bully and Ring", "Try first:", "Example servers:");
+        assertThat(Main.formatUsage()).contains("Bully and Ring", "Try first:", "Example servers:");
         assertThat(Main.COMMANDS)
-                .allSatisfy(command -> assertThat(Main.usage()).contains("\n  " + command.name() + " "));
+                .allSatisfy(command -> assertThat(Main.formatUsage()).contains("\n  " + command.name() + " "));
     }
 
     @ParameterizedTest
@@ -118,8 +118,8 @@ class MainTest {
 
     @Test
     void helpListsEachCommandInOneLineAndBreaksNoExample() {
-        Main.COMMANDS.forEach(
-                command -> assertReadableHelp(Main.commandLine(Main.instance(command), "regente " + command.name())));
+        Main.COMMANDS.forEach(command ->
+                assertReadableHelp(Main.createCommandLine(Main.instantiate(command), "regente " + command.name())));
     }
 
     private static void assertReadableHelp(CommandLine command) {
@@ -157,7 +157,8 @@ class MainTest {
         return new CommandLine(new SimulatorCommand())
                 .getSubcommands().entrySet().stream()
                         .map(command -> DynamicTest.dynamicTest(command.getKey(), () -> {
-                            CommandLine alone = Main.simulator(new SimulatorCommand(), command.getKey());
+                            CommandLine alone =
+                                    Main.createSimulatorCommandLine(new SimulatorCommand(), command.getKey());
                             assertThat(alone.getSubcommands()).hasSize(1);
                             assertThat(options(alone.getSubcommands().get(command.getKey())))
                                     .isEqualTo(options(command.getValue()));
@@ -229,7 +230,7 @@ class MainTest {
     }
 
     private static List<String> outputEncodings() {
-        Main.nameOutputEncoding();
+        Main.setOutputEncodingProperties();
         return List.of(System.getProperty("stdout.encoding"), System.getProperty("sun.stdout.encoding"));
     }
 
@@ -269,7 +270,7 @@ class MainTest {
     }
 
     private int execute(String... args) {
-        CommandLine line = Main.commandLine(new Failing(), "regente fail");
+        CommandLine line = Main.createCommandLine(new Failing(), "regente fail");
         line.setErr(new java.io.PrintWriter(err, true, StandardCharsets.UTF_8));
         return line.execute(args);
     }

@@ -27,7 +27,7 @@ class ManualCommandIT {
         Files.writeString(site.resolve("app.js"), "");
         Files.writeString(archive.resolve("cluster.key"), "secret");
 
-        Server server = ManualCommand.serve(ManualCommand.site(archive.resolve("bin")), 0);
+        Server server = ManualCommand.startServer(ManualCommand.findSite(archive.resolve("bin")), 0);
         try {
             assertThat(server.getURI()).hasHost("127.0.0.1");
             assertThat(get(server, "").body()).isEqualTo("first page");
@@ -35,7 +35,8 @@ class ManualCommandIT {
                     .hasValue("text/javascript");
             assertThat(get(server, "../cluster.key").statusCode()).isEqualTo(400);
             assertThatIllegalArgumentException()
-                    .isThrownBy(() -> ManualCommand.serve(site, server.getURI().getPort()))
+                    .isThrownBy(() ->
+                            ManualCommand.startServer(site, server.getURI().getPort()))
                     .withMessageContaining("choose another --port");
         } finally {
             server.stop();
@@ -48,7 +49,7 @@ class ManualCommandIT {
         Path first =
                 Files.createFile(Files.createDirectories(archive.resolve(docs)).resolve("README.md"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ManualCommand.site(archive.resolve(launchers)))
+                .isThrownBy(() -> ManualCommand.findSite(archive.resolve(launchers)))
                 .withMessageContaining(first.toString());
     }
 

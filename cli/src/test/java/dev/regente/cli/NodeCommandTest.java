@@ -29,7 +29,7 @@ class NodeCommandTest {
     private final StringWriter err = new StringWriter();
 
     private int execute(String... args) {
-        CommandLine line = Main.commandLine(new NodeCommand(), "regente node");
+        CommandLine line = Main.createCommandLine(new NodeCommand(), "regente node");
         line.setErr(new PrintWriter(err));
         return line.execute(args);
     }

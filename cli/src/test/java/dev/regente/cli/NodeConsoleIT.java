@@ -44,7 +44,7 @@ class NodeConsoleIT {
                             election,
                             new StringReader("hand-off\n\nfly away\nhand-off 0\nstep-down soon\nstep-down 10s\n"),
                             out)
-                    .readAll();
+                    .readAndRunCommands();
             assertThat(await(ElectionEvent.Kind.HAND_OFF_ENDED).reason()).contains("nobody-to-hand-over-to");
             assertThat(await(ElectionEvent.Kind.REVOKED).reason()).isEqualTo("stepped-down");
         }

@@ -29,7 +29,7 @@ class RunCommandIT {
         List<String> words = new ArrayList<>(List.of("--id", "1", "--peers", "1=127.0.0.1:0"));
         words.addAll(List.of("--data", directory.resolve("n1").toString()));
         words.addAll(List.of(more));
-        CommandLine line = Main.commandLine(new RunCommand(), "regente run");
+        CommandLine line = Main.createCommandLine(new RunCommand(), "regente run");
         line.setErr(new PrintWriter(err));
         return line.execute(words.toArray(new String[0]));
     }
@@ -69,7 +69,7 @@ class RunCommandIT {
 
     @Test
     void helpNamesTheLeaseThatIsUsed() {
-        CommandLine line = Main.commandLine(new RunCommand(), "regente run");
+        CommandLine line = Main.createCommandLine(new RunCommand(), "regente run");
         line.parseArgs("--id=1", "--peers=1=127.0.0.1:0", "sh");
         assertThat(line.<RunCommand>getCommand().node.timing.lease()).hasSeconds(5);
         assertThat(line.getUsageMessage().replaceAll("\\s+", " "))

@@ -31,7 +31,7 @@ public final class Direction {
         random = new SplittableRandom(seed);
     }
 
-    /** Delays everything that travels this way. */
+    /** Delays all data that travels in this direction by a fixed time. */
     public Direction delay(Duration time) {
         return delay(time, time);
     }
@@ -46,73 +46,76 @@ public final class Direction {
                     "the minimum delay must be from zero to the maximum delay, but got minimum " + least
                             + " and maximum " + most);
         }
-        return change(() -> {
+        return updateAndSignal(() -> {
             leastDelayNanos = least.toNanos();
             mostDelayNanos = most.toNanos();
         });
     }
 
-    /** Limits each connection to {@code perSecond} bytes a second; 0 lifts the limit. */
+    /** Limits each connection to {@code perSecond} bytes per second. A value of 0 removes the limit. */
     public Direction throttle(long perSecond) {
         if (perSecond < 0) {
             throw new IllegalArgumentException(
                     "the rate limit must be 0 (unlimited) or more bytes per second, not " + perSecond);
         }
-        return change(() -> bytesPerSecond = perSecond);
+        return updateAndSignal(() -> bytesPerSecond = perSecond);
     }
 
     /**
-     * Blocks this direction, even for the end of a connection, until {@link #heal}. Then everything that was sent
-     * arrives, as TCP retransmits what a broken network has lost. A connection that is opened meanwhile is accepted and
-     * stays silent.
+     * Blocks this direction until {@link #heal} is called; not even the closing of a connection gets through. After
+     * that, all data that was sent arrives, just as TCP retransmits data after a network outage. A connection that is
+     * opened in the meantime is accepted, but carries no data.
      */
     public Direction cut() {
-        return change(() -> cut = true);
+        return updateAndSignal(() -> cut = true);
     }
 
     /**
-     * Discards what travels this way without an error for the sender: a half-open connection. {@link #heal} resets the
-     * connections that have lost bytes, since TCP never delivers a stream with a gap.
+     * Silently discards all data in this direction, which simulates a half-open connection. {@link #heal} resets the
+     * connections that have lost data, because TCP never delivers a stream with missing bytes.
      */
     public Direction blackHole() {
-        return change(() -> blackHole = true);
+        return updateAndSignal(() -> blackHole = true);
     }
 
-    /** Resets a connection, once, when {@code bytes} more bytes have passed this way on all connections together. */
+    /**
+     * Resets one connection as soon as {@code bytes} more bytes have been forwarded in this direction, counted over all
+     * connections. The fault happens only once.
+     */
     public Direction resetAfter(long bytes) {
         if (bytes < 0) {
             throw new IllegalArgumentException("the number of bytes before the reset must be 0 or more, not " + bytes);
         }
-        return change(() -> bytesLeft = bytes);
+        return updateAndSignal(() -> bytesLeft = bytes);
     }
 
     /** Ends all faults of this direction. */
     public Direction heal() {
         List<Pipe> lossy = new ArrayList<>();
-        change(() -> {
+        updateAndSignal(() -> {
             leastDelayNanos = 0;
             mostDelayNanos = 0;
             bytesPerSecond = 0;
             bytesLeft = Long.MAX_VALUE;
             cut = false;
             blackHole = false;
-            pipes.stream().filter(Pipe::hasLost).forEach(lossy::add);
+            pipes.stream().filter(Pipe::hasLostBytes).forEach(lossy::add);
         });
         lossy.forEach(Pipe::reset);
         return this;
     }
 
-    /** Returns the number of bytes that have passed this way. */
+    /** Returns the number of bytes that have been forwarded in this direction. */
     public long passed() {
-        return locked(() -> passed);
+        return withLock(() -> passed);
     }
 
-    /** Whether an open connection has lost bytes this way. */
-    boolean hasLost() {
-        return locked(() -> pipes.stream().anyMatch(Pipe::hasLost));
+    /** Returns whether an open connection has lost data in this direction. */
+    boolean hasLostBytes() {
+        return withLock(() -> pipes.stream().anyMatch(Pipe::hasLostBytes));
     }
 
-    private <T> T locked(Supplier<T> work) {
+    private <T> T withLock(Supplier<T> work) {
         lock.lock();
         try {
             return work.get();
@@ -121,8 +124,8 @@ public final class Direction {
         }
     }
 
-    private Direction change(Runnable what) {
-        return locked(() -> {
+    private Direction updateAndSignal(Runnable what) {
+        return withLock(() -> {
             what.run();
             changed.signalAll();
             return this;
@@ -130,32 +133,33 @@ public final class Direction {
     }
 
     void close() {
-        change(() -> closed = true);
+        updateAndSignal(() -> closed = true);
     }
 
     void add(Pipe pipe) {
-        change(() -> pipes.add(pipe));
+        updateAndSignal(() -> pipes.add(pipe));
     }
 
     void remove(Pipe pipe) {
-        change(() -> pipes.remove(pipe));
+        updateAndSignal(() -> pipes.remove(pipe));
     }
 
-    /** Returns the time, as in {@link System#nanoTime}, at which data that arrives now may be forwarded. */
-    long dueNanos() {
-        long delay = locked(() -> mostDelayNanos == leastDelayNanos
+    /** Draws a delay, and returns the {@link System#nanoTime} value at which data that arrives now may be forwarded. */
+    long drawDueTime() {
+        long delay = withLock(() -> mostDelayNanos == leastDelayNanos
                 ? leastDelayNanos
                 : random.nextLong(leastDelayNanos, mostDelayNanos + 1));
         return System.nanoTime() + delay;
     }
 
-    /** Waits until this direction is not cut. Returns false if it was closed. */
+    /** Waits until this direction is not cut. Returns false if the proxy was closed. */
     boolean awaitOpen() throws InterruptedException {
         return awaitTurn(System.nanoTime(), false);
     }
 
     /**
-     * Waits until this time, and until this direction is not cut. Returns false if it was closed.
+     * Waits until {@code dueNanos} has been reached and this direction is not cut. Returns false if the proxy was
+     * closed.
      *
      * @param end whether the caller forwards the end of a connection, which a black hole blocks too
      */
@@ -178,7 +182,7 @@ public final class Direction {
         }
     }
 
-    /** What happens to the next bytes. */
+    /** What the proxy does with the next bytes of a connection. */
     enum Action {
         PASS,
         DROP,
@@ -186,26 +190,27 @@ public final class Direction {
     }
 
     /**
-     * A decision about the next bytes.
+     * The result of applying the current faults to the next bytes of a connection.
      *
      * @param action what happens to the bytes; with {@link Action#RESET} they are forwarded before the connection is
      *     reset
      * @param bytes how many of the offered bytes the decision covers
-     * @param pauseNanos how long the bytes after them have to wait
+     * @param pauseNanos how long to wait before forwarding the following bytes, to enforce the rate limit
      */
     record Decision(Action action, int bytes, long pauseNanos) {}
 
     Decision decide(Pipe pipe, int offered) {
-        return locked(() -> {
+        return withLock(() -> {
             if (blackHole) {
-                // under the lock, so that the next heal resets the connection
+                // The pipe is marked while the lock is held, so that the next call of heal() is sure to reset its
+                // connection.
                 pipe.markLost();
                 return new Decision(Action.DROP, offered, 0);
             }
             int bytes = offered;
             long pause = 0;
             if (bytesPerSecond > 0) {
-                // twenty pieces a second, so that a slow stream arrives evenly
+                // Forward twenty small pieces per second, so that a throttled stream arrives evenly.
                 bytes = (int) Math.min(offered, Math.max(1, bytesPerSecond / 20));
                 pause = bytes * 1_000_000_000L / bytesPerSecond;
             }

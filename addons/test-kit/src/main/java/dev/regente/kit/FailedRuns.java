@@ -33,7 +33,7 @@ final class FailedRuns {
      *
      * @param test the Surefire selector of the failed test, so that no other test replays the run; empty if unknown
      */
-    static String report(
+    static String saveAndDescribe(
             ScenarioRun run,
             ScenarioRun.Outcome outcome,
             String place,
@@ -50,14 +50,18 @@ final class FailedRuns {
         });
     }
 
-    /** Returns the error of a failed run of the test that calls this method. */
-    static AssertionError error(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
-        String test = callingTest();
-        return new AssertionError(HandlerWatch.get(() -> report(run, outcome, place, test, file -> List.of())));
+    /** Saves a failed run, and returns the error that the calling test should throw. */
+    static AssertionError saveAndCreateError(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
+        String test = findCallingTest();
+        return new AssertionError(
+                HandlerWatch.get(() -> saveAndDescribe(run, outcome, place, test, file -> List.of())));
     }
 
-    /** Returns the test on the stack of this thread, as Surefire selects it; empty if there is none. */
-    private static String callingTest() {
+    /**
+     * Returns the Surefire selector ({@code Class#method}) of the test on this thread's stack, or an empty string if
+     * there is none.
+     */
+    private static String findCallingTest() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> frames.filter(FailedRuns::isTest).findFirst())
                 .map(frame -> frame.getClassName()
@@ -79,17 +83,23 @@ final class FailedRuns {
         }
     }
 
-    /** Repeats a saved run like {@link #replay}, unless it has passed in an earlier try of the property. */
+    /**
+     * Repeats a saved run like {@link #replay}, unless it has already passed in an earlier try of the same jqwik
+     * property.
+     */
     static void replayOnce(ScenarioRun run, RunFile file) {
-        String key = callingTest() + " " + file.fingerprint();
+        String key = findCallingTest() + " " + file.fingerprint();
         if (!PASSED_REPLAYS.contains(key)) {
             replay(run, file);
             PASSED_REPLAYS.add(key);
         }
     }
 
-    /** Returns the launcher's command that replays the run, with the directory or jar of the kernel's class. */
-    static String commandFor(Class<?> kernel, Path file) {
+    /**
+     * Returns a shell command that replays the run. It puts the directory or jar that contains the kernel's class on
+     * the class path.
+     */
+    static String formatReplayCommand(Class<?> kernel, Path file) {
         String place;
         try {
             place = Path.of(kernel.getProtectionDomain()
@@ -112,7 +122,7 @@ final class FailedRuns {
         }
     }
 
-    /** Returns the recorded run that {@code -Dregente.replay} names; null if the property is not set. */
+    /** Returns the recorded run that {@code -Dregente.replay} names, or null if that property is not set. */
     static RunFile loadRequestedReplay() {
         String name = System.getProperty("regente.replay", "");
         try {

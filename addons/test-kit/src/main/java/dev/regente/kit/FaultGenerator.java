@@ -32,29 +32,33 @@ final class FaultGenerator {
                 scenario.firstVoters().get(draw.choose(scenario.firstVoters().size()));
     }
 
-    NodeId anyNode() {
+    NodeId randomNode() {
         return nodes.get(draw.choose(nodes.size()));
     }
 
     /** Generates a fault of this kind that involves the node and ends by {@code endNanos}. */
-    List<Fault> draw(FaultKind kind, NodeId node, long at, long endNanos) {
+    List<Fault> generate(FaultKind kind, NodeId node, long at, long endNanos) {
         long lasting = Math.min(endNanos - at, randomDuration());
-        long downtime = draw.choose(2) == 0 ? Math.min(lasting, millis(MS, 60 * MS)) : lasting;
+        long downtime = draw.choose(2) == 0 ? Math.min(lasting, randomWholeMillis(MS, 60 * MS)) : lasting;
         Target target = Target.of(node);
         return switch (kind) {
             case CRASH ->
                 List.of(new Fault.Crash(
                         at, draw.choose(12) == 0 ? Target.Then.ALL : target, randomBoolean(), downtime));
             case PAUSE -> List.of(new Fault.Pause(at, target, lasting));
-            case PARTITION -> partition(node, at, lasting);
+            case PARTITION -> generatePartition(node, at, lasting);
             case ONE_WAY_CUT -> List.of(new Fault.Cut(at, randomOneWayLink(node), lasting, randomBoolean()));
             case SLOW_LINK ->
                 List.of(
                         randomBoolean()
                                 ? new Fault.Clog(at, randomOneWayLink(node), lasting)
                                 : new Fault.SlowLink(
-                                        at, randomOneWayLink(node), millis(MS, cluster.leaseNanos()), lasting));
-            case SLOW_DISK -> List.of(new Fault.SlowDisk(at, target, millis(MS, cluster.timeoutNanos()), lasting));
+                                        at,
+                                        randomOneWayLink(node),
+                                        randomWholeMillis(MS, cluster.leaseNanos()),
+                                        lasting));
+            case SLOW_DISK ->
+                List.of(new Fault.SlowDisk(at, target, randomWholeMillis(MS, cluster.timeoutNanos()), lasting));
             case FAILING_DISK ->
                 List.of(new Fault.FailDisk(at, target), new Fault.Crash(at + lasting - MS / 2, target, true, MS / 2));
             case LOST_DISK ->
@@ -62,7 +66,7 @@ final class FaultGenerator {
                         new Fault.Crash(at, Target.of(diskLossNode), randomBoolean(), downtime),
                         new Fault.Wipe(at, Target.of(diskLossNode)));
             case RESTORED_DISK ->
-                List.of(new Fault.Restore(at, Target.of(diskLossNode), millis(MS, Math.max(MS, at)), false));
+                List.of(new Fault.Restore(at, Target.of(diskLossNode), randomWholeMillis(MS, Math.max(MS, at)), false));
             case MEMBER_CHANGE -> List.of(new Fault.Members(at, randomNodes((int) draw.between(2, nodes.size()))));
             case UNRELIABLE_NETWORK, CLOCK_DRIFT, LEADERSHIP_TRANSFER ->
                 throw new IllegalArgumentException(
@@ -77,35 +81,39 @@ final class FaultGenerator {
         long timeout = cluster.timeoutNanos();
         long lease = cluster.leaseNanos();
         return switch (draw.choose(6)) {
-            case 0 -> millis(MS, timeout);
-            case 1 -> millis(timeout - cluster.heartbeatNanos(), timeout + cluster.heartbeatNanos());
-            case 2 -> millis(lease - cluster.heartbeatNanos(), lease + cluster.heartbeatNanos());
-            default -> millis(Math.max(timeout, lease), 2 * (timeout + lease));
+            case 0 -> randomWholeMillis(MS, timeout);
+            case 1 -> randomWholeMillis(timeout - cluster.heartbeatNanos(), timeout + cluster.heartbeatNanos());
+            case 2 -> randomWholeMillis(lease - cluster.heartbeatNanos(), lease + cluster.heartbeatNanos());
+            default -> randomWholeMillis(Math.max(timeout, lease), 2 * (timeout + lease));
         };
     }
 
-    private List<Fault> partition(NodeId node, long at, long lasting) {
+    private List<Fault> generatePartition(NodeId node, long at, long lasting) {
         if (nodes.size() < 2) {
             return List.of();
         }
         return switch (draw.choose(6)) {
             case 0 ->
                 List.of(new Fault.Cut(at, new LinkPattern(node, randomPeer(node), true), lasting, randomBoolean()));
-            // Switch groups without a pause, so that a node carries its state, or its data loss, to the other side.
-            case 1, 2 -> regroup(node, at, at + lasting);
-            default -> List.of(split(node, at, lasting));
+            // Replace the partition without a pause, so that a node carries its state, or the effects of its data loss,
+            // to the other side.
+            case 1, 2 -> healAndRepartition(node, at, at + lasting);
+            default -> List.of(isolateMinority(node, at, lasting));
         };
     }
 
-    /** Ends all cuts, and separates this node from the majority. */
-    List<Fault> regroup(NodeId node, long at, long endNanos) {
+    /** Returns faults that restore all links and then separate the given node from the majority. */
+    List<Fault> healAndRepartition(NodeId node, long at, long endNanos) {
         return nodes.size() < 2
                 ? List.of()
-                : List.of(new Fault.Heal(at), split(node, at, Math.min(endNanos - at, randomDuration())));
+                : List.of(new Fault.Heal(at), isolateMinority(node, at, Math.min(endNanos - at, randomDuration())));
     }
 
-    /** Puts the node into a group with at most half of the nodes. Sometimes another node keeps its links with both groups. */
-    private Fault split(NodeId node, long at, long lasting) {
+    /**
+     * Returns a partition that puts the node into a group with at most half of the nodes. Sometimes another node stays
+     * connected to both groups.
+     */
+    private Fault isolateMinority(NodeId node, long at, long lasting) {
         List<NodeId> others = new ArrayList<>(nodes);
         others.remove(node);
         List<NodeId> group = new ArrayList<>(List.of(node));
@@ -124,7 +132,7 @@ final class FaultGenerator {
         return randomBoolean() ? new LinkPattern(node, peer, false) : new LinkPattern(peer, node, false);
     }
 
-    /** Returns another node; null, which stands for any, if there is none. */
+    /** Returns a random other node. If there is none, returns null, which matches any node in a link pattern. */
     private NodeId randomPeer(NodeId node) {
         List<NodeId> others = nodes.stream().filter(each -> !each.equals(node)).toList();
         return others.isEmpty() ? null : others.get(draw.choose(others.size()));
@@ -138,8 +146,11 @@ final class FaultGenerator {
         return some;
     }
 
-    /** Draws links that stay cut for long, so that the cluster must elect and keep a leader without them. */
-    List<Fault> lastingCut(List<FaultKind> kinds, NodeId leader, long at, long endNanos) {
+    /**
+     * Returns network cuts that last until {@code endNanos}, so that the cluster must elect and keep a leader despite
+     * them.
+     */
+    List<Fault> generateLongCut(List<FaultKind> kinds, NodeId leader, long at, long endNanos) {
         long lasting = endNanos - at;
         if (!kinds.contains(FaultKind.PARTITION) || (kinds.contains(FaultKind.ONE_WAY_CUT) && draw.choose(3) == 0)) {
             return List.of(new Fault.Cut(at, randomOneWayLink(leader), lasting, randomBoolean()));
@@ -148,11 +159,11 @@ final class FaultGenerator {
             return List.of();
         }
         return randomBoolean()
-                ? List.of(split(randomBoolean() ? leader : anyNode(), at, lasting))
+                ? List.of(isolateMinority(randomBoolean() ? leader : randomNode(), at, lasting))
                 : cutAllExceptStar(at, lasting);
     }
 
-    /** Leaves only the links between one node and the rest of a bare majority. */
+    /** Cuts all links except those of a star: one hub node stays connected to just enough nodes to form a majority. */
     private List<Fault> cutAllExceptStar(long at, long lasting) {
         List<NodeId> majority = randomNodes(nodes.size() / 2 + 1);
         NodeId hub = majority.get(draw.choose(majority.size()));
@@ -168,8 +179,11 @@ final class FaultGenerator {
         return cuts;
     }
 
-    /** Draws whole milliseconds, at least one. */
-    private long millis(long leastNanos, long mostNanos) {
+    /**
+     * Returns a random duration within the limits, in nanoseconds. It is a whole number of milliseconds, and at least
+     * one.
+     */
+    private long randomWholeMillis(long leastNanos, long mostNanos) {
         return MS * draw.between(Math.max(1, leastNanos / MS), Math.max(1, mostNanos / MS));
     }
 

@@ -37,13 +37,13 @@ final class FaultInjector implements Checker {
      */
     record Plan(List<FaultKind> kinds, long faultsEndNanos, boolean endsInLastingCut) {}
 
-    /** A moment that a fault waits for. The fault hits the node on which it happens. */
-    private enum Moment {
-        /** A node sends messages while nobody leads. */
+    /** A kind of event that triggers the next fault. The fault usually hits the node on which the event happens. */
+    private enum Trigger {
+        /** A node sends messages while there is no leader. */
         ELECTION,
-        /** A node has begun a write, such as that of a vote. */
+        /** A node has started a disk write, for example to store a vote. */
         WRITE,
-        /** A write is durable, so the messages that waited for it have just left. */
+        /** A write has become durable, so the messages that waited for it have just been sent. */
         WRITTEN,
         ELECTED,
         /** A leader has not renewed its lease in time. */
@@ -56,14 +56,14 @@ final class FaultInjector implements Checker {
     private final LiveFaults run;
     private final Simulation simulation;
     private final Choices.Stream draw;
-    private final FaultGenerator shapes;
+    private final FaultGenerator generator;
     private final long failoverNanos;
     private final long incidentsUntilNanos;
-    private final long longestGapNanos;
+    private final long maxIncidentSpacingNanos;
     private final List<Fault> faults = new ArrayList<>();
 
-    /** The moments that the next fault waits for; empty between incidents. */
-    private List<Moment> awaited = List.of();
+    /** The triggers that the next fault waits for. The list is empty between incidents. */
+    private List<Trigger> awaited = List.of();
 
     private int skips;
     private int faultsLeft;
@@ -73,11 +73,11 @@ final class FaultInjector implements Checker {
         this.run = run;
         this.simulation = run.simulation();
         this.draw = Choices.unrecorded(scenario.seed()).stream("aim");
-        this.shapes = new FaultGenerator(scenario, draw);
+        this.generator = new FaultGenerator(scenario, draw);
         this.failoverNanos =
                 scenario.cluster().timeoutNanos() + scenario.cluster().leaseNanos();
         this.incidentsUntilNanos = plan.endsInLastingCut() ? plan.faultsEndNanos() / 4 : plan.faultsEndNanos();
-        this.longestGapNanos = Math.min(incidentsUntilNanos / 2, failoverNanos * (1L << draw.choose(4)) / 2);
+        this.maxIncidentSpacingNanos = Math.min(incidentsUntilNanos / 2, failoverNanos * (1L << draw.choose(4)) / 2);
     }
 
     /** Schedules the first incident; call it before the run begins. */
@@ -90,8 +90,9 @@ final class FaultInjector implements Checker {
         }
         simulation.watch(this);
         if (draw.choose(5) == 0) {
-            faultsLeft = 3; // the first election is an incident too
-            awaitMoment();
+            // Treat the initial election as an incident, so that faults also hit the cluster's startup.
+            faultsLeft = 3;
+            chooseNextTrigger();
         } else {
             simulation.at(
                     Math.min(incidentsUntilNanos / 2, draw.between(failoverNanos / 2, failoverNanos)),
@@ -100,22 +101,23 @@ final class FaultInjector implements Checker {
         if (plan.endsInLastingCut()) {
             simulation.at(
                     incidentsUntilNanos + Math.min(failoverNanos, plan.faultsEndNanos() / 10),
-                    s -> add(shapes.lastingCut(plan.kinds(), leaderOrAny(), timeAfter(0), plan.faultsEndNanos())));
+                    s -> scheduleFaults(generator.generateLongCut(
+                            plan.kinds(), chooseLeaderOrRandomNode(), timeAfter(0), plan.faultsEndNanos())));
         }
     }
 
-    /** The faults so far. A scenario with these faults repeats the run. */
+    /** Returns the faults injected so far. A scenario that lists these faults reproduces the run. */
     List<Fault> faults() {
         return faults;
     }
 
     private void beginIncident() {
         faultsLeft = 1 + draw.choose(4);
-        injectFault(draw.choose(3) == 0 ? shapes.anyNode() : leaderOrAny(), 0);
+        injectFault(draw.choose(3) == 0 ? generator.randomNode() : chooseLeaderOrRandomNode(), 0);
     }
 
-    private NodeId leaderOrAny() {
-        return run.leader().get().orElseGet(shapes::anyNode);
+    private NodeId chooseLeaderOrRandomNode() {
+        return run.leader().get().orElseGet(generator::randomNode);
     }
 
     private void injectFault(NodeId node, long delayNanos) {
@@ -126,28 +128,28 @@ final class FaultInjector implements Checker {
         }
         FaultKind kind = plan.kinds().get(draw.choose(plan.kinds().size()));
         long end = incidentsUntilNanos - MS;
-        add(shapes.draw(kind, node, at, end));
+        scheduleFaults(generator.generate(kind, node, at, end));
         if (plan.kinds().contains(FaultKind.PARTITION) && RESTARTS.contains(kind) && draw.choose(2) == 0) {
             // The node restarts among nodes that cannot reach the leader, and may have forgotten its vote.
-            add(shapes.regroup(leaderOrAny(), at, end));
+            scheduleFaults(generator.healAndRepartition(chooseLeaderOrRandomNode(), at, end));
         }
         if (--faultsLeft > 0) {
-            awaitMoment();
+            chooseNextTrigger();
         } else {
             scheduleIncident();
         }
     }
 
     private void scheduleIncident() {
-        simulation.at(simulation.now() + draw.between(0, longestGapNanos), s -> beginIncident());
+        simulation.at(simulation.now() + draw.between(0, maxIncidentSpacingNanos), s -> beginIncident());
     }
 
     /**
-     * Waits for either of two random kinds of moment, because a system may never produce one of them. Gives up after
-     * the duration of a failover.
+     * Chooses two random triggers for the next fault, because a system may never produce one of them. If neither occurs
+     * within the duration of a failover, a new incident begins.
      */
-    private void awaitMoment() {
-        Moment[] all = Moment.values();
+    private void chooseNextTrigger() {
+        Trigger[] all = Trigger.values();
         awaited = List.of(all[draw.choose(all.length)], all[draw.choose(all.length)]);
         skips = draw.choose(2) * draw.choose(4);
         int faultsBefore = faults.size();
@@ -162,14 +164,14 @@ final class FaultInjector implements Checker {
     @Override
     public void after(Occurrence occurrence, World world) {
         if (occurrence.part() != null
-                && awaited.stream().anyMatch(moment -> isAt(moment, occurrence))
+                && awaited.stream().anyMatch(moment -> matchesTrigger(moment, occurrence))
                 && skips-- == 0) {
             long delay = draw.choose(2) * draw.between(0, MS * (1L << draw.choose(6)));
-            injectFault(draw.choose(4) == 0 ? shapes.anyNode() : occurrence.node(), delay);
+            injectFault(draw.choose(4) == 0 ? generator.randomNode() : occurrence.node(), delay);
         }
     }
 
-    private boolean isAt(Moment moment, Occurrence occurrence) {
+    private boolean matchesTrigger(Trigger moment, Occurrence occurrence) {
         return switch (moment) {
             case ELECTION -> !occurrence.sent().isEmpty() && run.leader().get().isEmpty();
             case WRITE -> !occurrence.written().isEmpty();
@@ -192,7 +194,7 @@ final class FaultInjector implements Checker {
         return ((simulation.now() + delayNanos) / MICRO + 1) * MICRO;
     }
 
-    private void add(List<Fault> more) {
+    private void scheduleFaults(List<Fault> more) {
         faults.addAll(more);
         more.forEach(run.schedule());
     }

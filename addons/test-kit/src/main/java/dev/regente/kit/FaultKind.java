@@ -1,8 +1,11 @@
 package dev.regente.kit;
 
-/** A kind of fault that {@link FaultScenarios} can draw. */
+/** A kind of fault that {@link FaultScenarios} can inject. */
 public enum FaultKind {
-    /** A process crashes, loses its unsynced writes and restarts, often within milliseconds. Rarely all do. */
+    /**
+     * A process crashes, loses its unsynced writes and restarts, often within milliseconds. Occasionally all processes
+     * crash at once.
+     */
     CRASH,
     /** A process is paused, as during a long garbage collection. */
     PAUSE,
@@ -14,18 +17,21 @@ public enum FaultKind {
     SLOW_LINK,
     /** During the whole run, single messages are lost, repeated, reordered or seconds late. */
     UNRELIABLE_NETWORK,
-    /** The writes of a node take up to a timeout longer. */
+    /** The disk writes of a node are delayed by up to one election timeout. */
     SLOW_DISK,
     /** During the whole run, the clocks drift almost as much as the library tolerates. */
     CLOCK_DRIFT,
     /** An operator asks the library to transfer the leadership, to step down, or to skip terms. */
     LEADERSHIP_TRANSFER,
-    /** The writes of a node fail until it restarts. Not drawn by default. */
+    /** The writes of a node fail until it restarts. Not injected by default. */
     FAILING_DISK,
-    /** One node, always the same in a run, restarts with an empty disk. Not drawn by default. */
+    /** One node, always the same in a run, restarts with an empty disk. Not injected by default. */
     LOST_DISK,
-    /** One node, always the same in a run, restarts with an older copy of its disk. Not drawn by default. */
+    /** One node, always the same in a run, restarts with an older copy of its disk. Not injected by default. */
     RESTORED_DISK,
-    /** An operator adds and removes voters. Not drawn by default; needs a majority of voters, and three nodes or more. */
+    /**
+     * An operator adds and removes voters. Not injected by default; requires an election that is confirmed by a
+     * majority, and at least three nodes.
+     */
     MEMBER_CHANGE
 }

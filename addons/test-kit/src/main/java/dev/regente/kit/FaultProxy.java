@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * <p>Listens on a free port of the loopback address. Thread-safe; its threads are daemons.
  */
 public final class FaultProxy implements AutoCloseable {
-    private static final int MOST_CONNECTIONS = 256;
+    private static final int MAX_CONNECTIONS = 256;
     private static final int CONNECT_MILLIS = 2_000;
 
     private final InetSocketAddress target;
@@ -43,7 +43,7 @@ public final class FaultProxy implements AutoCloseable {
 
     private FaultProxy(InetSocketAddress target, long seed) throws IOException {
         this.target = target;
-        this.server = new ServerSocket(0, MOST_CONNECTIONS, InetAddress.getLoopbackAddress());
+        this.server = new ServerSocket(0, MAX_CONNECTIONS, InetAddress.getLoopbackAddress());
         this.toTarget = new Direction(seed);
         this.toCaller = new Direction(~seed);
     }
@@ -56,7 +56,7 @@ public final class FaultProxy implements AutoCloseable {
      */
     public static FaultProxy to(InetSocketAddress target, long seed) throws IOException {
         FaultProxy proxy = new FaultProxy(target, seed);
-        start("accept", proxy::accept);
+        startDaemon("accept", proxy::acceptConnections);
         return proxy;
     }
 
@@ -102,7 +102,7 @@ public final class FaultProxy implements AutoCloseable {
         all.forEach(Connection::reset);
     }
 
-    /** Resets new connections at once, or forwards them again. */
+    /** Sets whether new connections are reset immediately instead of being forwarded. */
     public synchronized void refuse(boolean refuses) {
         refusing = refuses;
     }
@@ -117,7 +117,10 @@ public final class FaultProxy implements AutoCloseable {
         return accepted;
     }
 
-    /** Stops listening and resets all connections. Waits at most a few seconds until no client can connect. */
+    /**
+     * Stops listening and resets all connections. Blocks for at most a few seconds, until the port no longer accepts
+     * connections.
+     */
     @Override
     public void close() {
         synchronized (this) {
@@ -125,7 +128,7 @@ public final class FaultProxy implements AutoCloseable {
         }
         closeQuietly(server);
         try {
-            // the socket accepts connections until its thread has left the system call
+            // The socket keeps accepting connections until its thread has returned from accept().
             if (!acceptEnded.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException(
                         "the proxy's server socket did not close within " + CONNECT_MILLIS + " ms");
@@ -138,26 +141,26 @@ public final class FaultProxy implements AutoCloseable {
         reset();
     }
 
-    private void accept() {
+    private void acceptConnections() {
         while (true) {
             try {
                 Socket caller = server.accept();
                 Connection connection = new Connection(caller);
-                if (add(connection)) {
-                    start("to-target", connection::run);
+                if (tryAddConnection(connection)) {
+                    startDaemon("to-target", connection::run);
                 } else {
                     connection.reset();
                 }
             } catch (IOException e) {
-                // on the loopback address, accept() fails only if the socket was closed
+                // On the loopback address, accept() fails only if the socket was closed.
                 acceptEnded.countDown();
                 return;
             }
         }
     }
 
-    private synchronized boolean add(Connection connection) {
-        if (closed || refusing || connections.size() >= MOST_CONNECTIONS) {
+    private synchronized boolean tryAddConnection(Connection connection) {
+        if (closed || refusing || connections.size() >= MAX_CONNECTIONS) {
             return false;
         }
         accepted++;
@@ -168,11 +171,11 @@ public final class FaultProxy implements AutoCloseable {
         connections.remove(connection);
     }
 
-    private interface Work {
+    private interface InterruptibleTask {
         void run() throws InterruptedException;
     }
 
-    private static void start(String name, Work work) {
+    private static void startDaemon(String name, InterruptibleTask work) {
         Thread thread = new Thread(
                 () -> {
                     try {
@@ -194,10 +197,10 @@ public final class FaultProxy implements AutoCloseable {
         }
     }
 
-    /** A connection of a caller, and the one to the target that belongs to it. */
+    /** A proxied connection, which consists of the caller's socket and the corresponding socket to the target. */
     private final class Connection {
         private final Socket caller;
-        private final Socket called = new Socket();
+        private final Socket targetSocket = new Socket();
         private int openPipes = 2;
 
         Connection(Socket caller) {
@@ -206,27 +209,27 @@ public final class FaultProxy implements AutoCloseable {
 
         void run() throws InterruptedException {
             try {
-                // no connection can be made while either direction is cut
+                // No connection can be established while either direction is cut.
                 if (!toTarget.awaitOpen() || !toCaller.awaitOpen()) {
                     return;
                 }
-                called.connect(target, CONNECT_MILLIS);
+                targetSocket.connect(target, CONNECT_MILLIS);
                 caller.setTcpNoDelay(true);
-                called.setTcpNoDelay(true);
+                targetSocket.setTcpNoDelay(true);
             } catch (IOException e) {
                 reset();
                 return;
             }
-            Pipe there = new Pipe(toTarget, caller, called, this::reset);
-            Pipe back = new Pipe(toCaller, called, caller, this::reset);
-            start("read-there", there::read);
-            start("read-back", back::read);
-            start("write-back", () -> write(back));
-            write(there);
+            Pipe forward = new Pipe(toTarget, caller, targetSocket, this::reset);
+            Pipe backward = new Pipe(toCaller, targetSocket, caller, this::reset);
+            startDaemon("read-there", forward::readUntilEnd);
+            startDaemon("read-back", backward::readUntilEnd);
+            startDaemon("write-back", () -> write(backward));
+            write(forward);
         }
 
         private void write(Pipe pipe) throws InterruptedException {
-            pipe.write();
+            pipe.writeUntilEnd();
             boolean last;
             synchronized (this) {
                 last = --openPipes == 0;
@@ -234,21 +237,21 @@ public final class FaultProxy implements AutoCloseable {
             if (last) {
                 remove(this);
                 closeQuietly(caller);
-                closeQuietly(called);
+                closeQuietly(targetSocket);
             }
         }
 
         void reset() {
             remove(this);
             reset(caller);
-            reset(called);
+            reset(targetSocket);
         }
 
         private void reset(Socket socket) {
             try {
                 socket.setSoLinger(true, 0);
             } catch (IOException e) {
-                // closed already
+                // The socket is already closed.
                 return;
             }
             closeQuietly(socket);

@@ -31,7 +31,7 @@ public final class FaultScenario {
         this.operations = operations;
     }
 
-    /** Returns the seed from which {@link FaultScenarios#draw} makes this scenario again. */
+    /** Returns the seed from which {@link FaultScenarios#draw} regenerates this scenario. */
     public long seed() {
         return scenario.seed();
     }
@@ -42,7 +42,8 @@ public final class FaultScenario {
     }
 
     /**
-     * Runs the election alone, and checks what its algorithm guarantees and what the scenario requires.
+     * Runs the election without an application, and checks the guarantees of its algorithm and the expectations of the
+     * scenario.
      *
      * @throws AssertionError if a check fails; the message shows the smallest run that fails in the same way
      */
@@ -63,16 +64,16 @@ public final class FaultScenario {
     Observations check(Function<Operations, SystemUnderTest> withOperations) {
         RunFile recorded = FailedRuns.loadRequestedReplay();
         if (recorded != null) {
-            SystemUnderTest system = withOperations.apply(operations.draw(recorded.scenario()));
+            SystemUnderTest system = withOperations.apply(operations.generate(recorded.scenario()));
             if (recorded.scenario().system().equals(system.name())) {
                 FailedRuns.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
             }
             return Observations.OF_REPLAY;
         }
-        SystemUnderTest system = withOperations.apply(operations.draw(scenario));
+        SystemUnderTest system = withOperations.apply(operations.generate(scenario));
         Result result = HandlerWatch.get(() -> run(system));
         if (!result.outcome().held()) {
-            throw failure(system, result);
+            throw createFailureError(system, result);
         }
         return result.observations();
     }
@@ -108,7 +109,7 @@ public final class FaultScenario {
         return SimplerScenario.with(scenario.withFaults(result.faults()), List.of("system=" + system.name()));
     }
 
-    private AssertionError failure(SystemUnderTest system, Result result) {
+    private AssertionError createFailureError(SystemUnderTest system, Result result) {
         ScenarioRun run = new ScenarioRun(system, withExplicitFaults(system, result));
         ScenarioRun.Outcome again = HandlerWatch.get(run::run);
         if (again.held()) {
@@ -116,7 +117,7 @@ public final class FaultScenario {
                     result.outcome().firstFailure() + "\nNOT DETERMINISTIC: a second run of seed " + seed()
                             + " has passed. Check that no kernel or checker keeps state between runs or reads a real clock.");
         }
-        return FailedRuns.error(run, again, "seed " + seed());
+        return FailedRuns.saveAndCreateError(run, again, "seed " + seed());
     }
 
     @Override

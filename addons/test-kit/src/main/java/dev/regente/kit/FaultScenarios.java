@@ -14,18 +14,18 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.arbitraries.ArbitraryDecorator;
 
 /**
- * Generates scenarios for jqwik properties: a cluster, its network, clocks and disks, and faults that are aimed at the leader, at
- * elections, at unfinished writes and at the ends of leases. Each scenario ends with a time without faults. Run one with {@link
- * SimulatedCluster#of(FaultScenario)} or {@link FaultScenario#check()}.
+ * Generates scenarios for jqwik properties. A scenario consists of a cluster with its network, clocks and disks, and of
+ * faults that are timed to hit the leader, elections, unfinished writes and expiring leases. Each scenario ends with a
+ * fault-free period. Run a scenario with {@link SimulatedCluster#of(FaultScenario)} or {@link FaultScenario#check()}.
  *
- * <p>Immutable: each setting returns a copy. jqwik does not shrink the scenarios, because the simulator shrinks a failing run itself.
- * This class needs jqwik on the class path.
+ * <p>Immutable: each setting returns a copy. jqwik does not shrink the scenarios, because the simulator shrinks a
+ * failing run itself. This class needs jqwik on the class path.
  */
 public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     private static final Duration SHORTEST = Duration.ofSeconds(1);
     private static final Duration LONGEST = Duration.ofHours(1);
-    private static final int MOST_NODES = 64;
+    private static final int MAX_NODES = 64;
     private static final int OPERATION_SIZE = 1_000;
 
     private final List<Integer> sizes;
@@ -53,13 +53,16 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         this.operations = operations;
     }
 
-    /** Returns scenarios of Bully at the level {@code leased}, with ten seconds of the usual faults, on one of these numbers of nodes. */
+    /**
+     * Returns a generator of clusters that have one of the given sizes. By default they run Bully at the safety level
+     * {@code leased}, and suffer the default kinds of fault for ten seconds.
+     */
     public static FaultScenarios ofNodes(int count, int... otherCounts) {
         List<Integer> sizes = IntStream.concat(IntStream.of(count), IntStream.of(otherCounts))
                 .boxed()
                 .toList();
-        if (sizes.stream().anyMatch(size -> size < 1 || size > MOST_NODES)) {
-            throw new IllegalArgumentException("a cluster must have 1 to " + MOST_NODES + " nodes, not " + sizes);
+        if (sizes.stream().anyMatch(size -> size < 1 || size > MAX_NODES)) {
+            throw new IllegalArgumentException("a cluster must have 1 to " + MAX_NODES + " nodes, not " + sizes);
         }
         Set<FaultKind> usual = EnumSet.range(FaultKind.CRASH, FaultKind.LEADERSHIP_TRANSFER);
         return new FaultScenarios(
@@ -72,20 +75,26 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 Operations.Source.NONE);
     }
 
-    /** Draws one of these algorithms, as a scenario file names them: {@code bully}, {@code ring}, {@code raft-like} and so on. */
+    /**
+     * Makes each scenario use one of these algorithms, chosen at random. The names are those of scenario files: {@code
+     * bully}, {@code ring}, {@code raft-like} and so on.
+     */
     public FaultScenarios algorithm(String name, String... others) {
         return new FaultScenarios(sizes, listOf(name, others), levels, kinds, duration, settings, operations);
     }
 
     /**
-     * Runs your own election algorithm. No guarantees are checked for it by default, so state what must hold with
-     * {@link #always} or {@link #eventually}.
+     * Runs your own election algorithm. No guarantees are checked for such an algorithm by default, so state what must
+     * hold with {@link #always} or {@link #eventually}.
      */
     public FaultScenarios kernel(Class<? extends Kernel<?>> type) {
         return algorithm("class:" + type.getName());
     }
 
-    /** Draws one of these levels: {@code classic}, {@code tokens} or {@code leased}. */
+    /**
+     * Makes each scenario use one of these safety levels, chosen at random: {@code classic}, {@code tokens} or {@code
+     * leased}.
+     */
     public FaultScenarios safety(String level, String... others) {
         return new FaultScenarios(sizes, algorithms, listOf(level, others), kinds, duration, settings, operations);
     }
@@ -111,7 +120,10 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         return new FaultScenarios(sizes, algorithms, levels, kinds, time, settings, operations);
     }
 
-    /** Fixes the times of the election, which are otherwise drawn: timeouts from 200 to 500 ms, and leases from 500 ms to 2.5 s. */
+    /**
+     * Sets the heartbeat interval, the timeout and the lease. By default the timeout is chosen at random from 200 to
+     * 500 ms, and the lease from 500 ms to 2.5 s.
+     */
     public FaultScenarios times(Duration heartbeat, Duration timeout, Duration lease) {
         return set(
                 "cluster.heartbeat=" + heartbeat.toNanos() + "ns",
@@ -119,17 +131,25 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 "cluster.lease=" + lease.toNanos() + "ns");
     }
 
-    /** Requires properties of the scenario format after every event, such as {@code not two-self-styled-leaders}. */
+    /**
+     * Requires that these properties hold after every event. They are written as in scenario files, such as {@code not
+     * two-self-styled-leaders}.
+     */
     public FaultScenarios always(String property, String... others) {
         return set("expect.always=" + listOf(property, others));
     }
 
-    /** Requires a property of the scenario format, such as {@code agreed-leader}, within this time after the last fault. */
+    /**
+     * Requires that a property holds within the given time after the last fault. It is written as in scenario files,
+     * such as {@code agreed-leader}.
+     */
     public FaultScenarios eventually(String property, Duration within) {
         return set("expect.eventually={ " + property + ": " + within.toNanos() + "ns }");
     }
 
-    /** Fixes keys of the scenario, as {@code sim run --set} does: {@code network.latency=20ms}. */
+    /**
+     * Overrides settings of the scenario, as {@code sim run --set} does, for example with {@code network.latency=20ms}.
+     */
     public FaultScenarios set(String... keysAndValues) {
         List<ScenarioSetting> all = Stream.concat(
                         settings.stream(), Stream.of(keysAndValues).map(ScenarioSetting::parse))
@@ -138,8 +158,9 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     }
 
     /**
-     * Adds clients that send these operations to the servers of a {@link SimulatedCluster}, until the run ends. Half of them go to
-     * the leader, the others to any node. Shrinking removes the operations that a failure does not need.
+     * Adds clients that send these operations to the servers of a {@link SimulatedCluster}, until the run ends. Half of
+     * the operations go to the leader, and the others to a random node. Shrinking removes the operations that a failure
+     * does not need.
      *
      * @param interval the mean time between two operations, at least a millisecond
      */
@@ -157,7 +178,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     /** Returns the scenario of this seed. The same settings, seed and version of Regente give the same scenario. */
     public FaultScenario draw(long seed) {
         ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos());
-        return draw.scenario(draw.oneOf(sizes), draw.oneOf(algorithms), draw.oneOf(levels), settings, operations);
+        return draw.generate(draw.pickOne(sizes), draw.pickOne(algorithms), draw.pickOne(levels), settings, operations);
     }
 
     @Override

@@ -26,7 +26,10 @@ import java.util.stream.Stream;
 public final class FaultyNetwork implements AutoCloseable {
     private final int nodes;
     private final List<Integer> ports;
-    /** The proxies by connecting node (row) and accepting node (column); null unless the row is greater. */
+    /**
+     * The proxies, indexed by the connecting node and then the accepting node. An entry is null unless the connecting
+     * node has the higher number.
+     */
     private final FaultProxy[][] proxies;
 
     private FaultyNetwork(List<Integer> ports, long seed) throws IOException {
@@ -60,7 +63,9 @@ public final class FaultyNetwork implements AutoCloseable {
         }
     }
 
-    /** Returns the addresses of all nodes for this node: {@code 1=127.0.0.1:4711,2=...}. */
+    /**
+     * Returns the peer list with which the node {@code self} must be started, such as {@code 1=127.0.0.1:4711,2=...}.
+     */
     public String peers(int self) {
         StringJoiner list = new StringJoiner(",");
         for (int node = 1; node <= nodes; node++) {
@@ -70,13 +75,13 @@ public final class FaultyNetwork implements AutoCloseable {
         return list.toString();
     }
 
-    /** Returns the direction from node {@code from} to node {@code to}. */
+    /** Returns the traffic direction from node {@code from} to node {@code to}, on which faults can be set. */
     public Direction link(int from, int to) {
-        FaultProxy proxy = between(from, to);
+        FaultProxy proxy = findProxy(from, to);
         return from > to ? proxy.toTarget() : proxy.toCaller();
     }
 
-    private FaultProxy between(int one, int other) {
+    private FaultProxy findProxy(int one, int other) {
         if (requireNode(one) == requireNode(other)) {
             throw new IllegalArgumentException("node " + one + " has no link with itself");
         }
@@ -85,12 +90,12 @@ public final class FaultyNetwork implements AutoCloseable {
 
     /** Cuts everything that the others send to this node. */
     public void cutInbound(int node) {
-        others(node).forEach(other -> link(other, node).cut());
+        otherNodes(node).forEach(other -> link(other, node).cut());
     }
 
     /** Cuts everything that this node sends to the others. */
     public void cutOutbound(int node) {
-        others(node).forEach(other -> link(node, other).cut());
+        otherNodes(node).forEach(other -> link(node, other).cut());
     }
 
     /** Cuts this node off in both directions. */
@@ -101,18 +106,18 @@ public final class FaultyNetwork implements AutoCloseable {
 
     /** Resets the connections between these two nodes. */
     public void reset(int one, int other) {
-        between(one, other).reset();
+        findProxy(one, other).reset();
     }
 
     /** Ends all faults. */
     public void heal() {
-        all().forEach(FaultProxy::heal);
+        allProxies().forEach(FaultProxy::heal);
     }
 
     /** Closes all connections and proxies. */
     @Override
     public void close() {
-        all().forEach(FaultProxy::close);
+        allProxies().forEach(FaultProxy::close);
     }
 
     private int requireNode(int node) {
@@ -123,11 +128,11 @@ public final class FaultyNetwork implements AutoCloseable {
         return node;
     }
 
-    private IntStream others(int node) {
+    private IntStream otherNodes(int node) {
         return IntStream.rangeClosed(1, nodes).filter(other -> other != requireNode(node));
     }
 
-    private Stream<FaultProxy> all() {
+    private Stream<FaultProxy> allProxies() {
         return Stream.of(proxies).flatMap(Stream::of).filter(Objects::nonNull);
     }
 }

@@ -6,9 +6,10 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Finds ports for nodes that all run on one machine, in a test or a demonstration. Nobody listens on them, and the
- * system uses them for no outgoing connection. Tests that run in parallel, also in other processes of the same user, do not
- * get any of the last 200 ports that this process has found. Other programs may take them: start the nodes at once. Thread-safe.
+ * Finds free ports for nodes that all run on one machine, in a test or a demonstration. No process listens on these
+ * ports, and the operating system does not use them for outgoing connections. The last 200 ports that this process has
+ * found are not given to tests that run in parallel, even in other processes of the same user. Unrelated programs may
+ * still take them, so start the nodes immediately. Thread-safe.
  */
 public final class FreePorts {
     private FreePorts() {}
@@ -23,8 +24,8 @@ public final class FreePorts {
     }
 
     /**
-     * Returns nodes 1 to {@code count} in the form of {@link ElectionBuilder#peers(String)}: {@code
-     * 1=127.0.0.1:20481,2=...}
+     * Returns a peer list with free ports for the nodes 1 to {@code count}, in the format of {@link
+     * ElectionBuilder#peers(String)}, such as {@code 1=127.0.0.1:20481,2=...}.
      *
      * @throws IOException if there are not enough free ports
      */

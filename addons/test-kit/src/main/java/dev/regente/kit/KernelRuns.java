@@ -30,7 +30,11 @@ public final class KernelRuns {
     private final String test;
     private boolean replayed;
 
-    /** @param test the name by which Surefire selects the test; empty if it has none */
+    /**
+     * Prepares the runs that an annotation describes.
+     *
+     * @param test the name by which Surefire selects the test, or an empty string if it has none
+     */
     KernelRuns(KernelTest annotation, String test) throws IOException {
         List<ScenarioSetting> settings = new ArrayList<>();
         settings.add(new ScenarioSetting(
@@ -45,7 +49,7 @@ public final class KernelRuns {
         this.test = test;
     }
 
-    /** Returns the scenario with the kernel in it. */
+    /** Returns the scenario, with the kernel under test as its algorithm. */
     public Scenario scenario() {
         return scenario;
     }
@@ -71,10 +75,11 @@ public final class KernelRuns {
     }
 
     /**
-     * Checks that the byte code of the kernel is pure, that every run passes, and that a repeated run gives the same
-     * result, also when events are handled a second time in the saved state.
+     * Checks that the kernel's byte code uses no nondeterministic API, that every run passes, and that repeating a run
+     * gives the same result. It also checks that handling an event again after {@code save()} and {@code restore()}
+     * gives the same result.
      *
-     * @throws AssertionError at the first violation; the message says how to see it
+     * @throws AssertionError at the first violation; the message says how to replay the failing run
      * @throws HandlerWatch.NoReturn if the kernel does not return from an event
      */
     public void check() {
@@ -105,8 +110,8 @@ public final class KernelRuns {
     }
 
     /**
-     * Runs every seed, and passes the outcome of each to the consumer: for checks and measurements of your own. Passes
-     * nothing while a single run is repeated with {@code -Dregente.replay=FILE}.
+     * Runs every seed and passes each outcome to the consumer, for your own checks and measurements. The consumer is
+     * not called while a single run is being replayed with {@code -Dregente.replay=FILE}.
      *
      * @throws AssertionError at the first run that fails
      */
@@ -119,8 +124,8 @@ public final class KernelRuns {
             ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
             if (!outcome.held()) {
                 String place = "run " + (seed - firstSeed + 1) + " of " + runs + ", seed " + seed;
-                throw new AssertionError(HandlerWatch.get(() -> FailedRuns.report(
-                        run, outcome, place, test, file -> List.of(FailedRuns.commandFor(kernel, file)))));
+                throw new AssertionError(HandlerWatch.get(() -> FailedRuns.saveAndDescribe(
+                        run, outcome, place, test, file -> List.of(FailedRuns.formatReplayCommand(kernel, file)))));
             }
             each.accept(outcome);
         }

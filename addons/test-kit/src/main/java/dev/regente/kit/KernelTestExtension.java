@@ -15,8 +15,11 @@ final class KernelTestExtension implements ParameterResolver {
         return parameter.getParameter().getType() == KernelRuns.class;
     }
 
-    /** Returns the name that selects the test in Surefire; empty for nested classes, because shells expand their $. */
-    private static String selector(ExtensionContext test) {
+    /**
+     * Returns the name that selects the test in Surefire. Returns an empty string for a nested class, because shells
+     * would expand the $ in its name.
+     */
+    private static String formatSurefireSelector(ExtensionContext test) {
         Class<?> type = test.getRequiredTestClass();
         return type.isMemberClass()
                 ? ""
@@ -30,7 +33,7 @@ final class KernelTestExtension implements ParameterResolver {
             throw new ParameterResolutionException("@KernelTest: runs must be at least 1, not " + wanted.runs());
         }
         try {
-            return new KernelRuns(wanted, selector(test));
+            return new KernelRuns(wanted, formatSurefireSelector(test));
         } catch (ScenarioException e) {
             throw new ParameterResolutionException(e.getMessage(), e);
         } catch (IOException e) {

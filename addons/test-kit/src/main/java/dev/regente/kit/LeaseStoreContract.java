@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The tests that every {@link LeaseStore} must pass. Extend this class, and run it against the real store. Each test uses a cluster with a
- * random name, and leaves its records behind.
+ * The tests that every {@link LeaseStore} must pass. Extend this class, and run it against the real store. Each test
+ * uses a cluster with a random name, and leaves its records behind.
  *
  * <p>These tests do not cover failures of the store's own servers. You must ensure separately that an acknowledged
  * write survives them, and that a stale replica never answers a read.
@@ -43,7 +43,7 @@ public abstract class LeaseStoreContract {
 
     private final String cluster = "contract-" + UUID.randomUUID().toString().substring(0, 8);
 
-    /** Creates the tests. */
+    /** Constructor for subclasses. */
     protected LeaseStoreContract() {}
 
     /**
@@ -53,35 +53,36 @@ public abstract class LeaseStoreContract {
     protected abstract LeaseStore store() throws Exception;
 
     /**
-     * Deletes the record of an election, as an operator would. Override it if that can happen while a leader lives.
+     * Deletes the record of an election, as an operator would. Override this method if the store allows a record to be
+     * deleted while its leader is still running.
      *
-     * @return false if records are never deleted
+     * @return true if the record was deleted, or false if this store never deletes records
      */
     protected boolean delete(String clusterName, String election) throws Exception {
         return false;
     }
 
-    private Session open() throws Exception {
+    private Session openSession() throws Exception {
         return store().open(cluster);
     }
 
-    private static LeaseRecord heldAfter(LeaseRecord before, int holder, Duration lease) {
+    private static LeaseRecord createNextRecord(LeaseRecord before, int holder, Duration lease) {
         return new LeaseRecord(before.token() + 1, holder, LeaseRecord.newIdentity(lease), before.version() + 1);
     }
 
     private static LeaseRecord acquire(Session session, String election, Duration lease) throws IOException {
         LeaseRecord before = session.read(election);
-        LeaseRecord held = heldAfter(before, 1, lease);
+        LeaseRecord held = createNextRecord(before, 1, lease);
         assertEquals(held, session.compareAndSet(election, before, held));
         return held;
     }
 
-    private Candidate candidate(int number) throws Exception {
+    private Candidate createCandidate(int number) throws Exception {
         String secret = store().settings().keepsKey() ? "5e".repeat(32) : "";
         return new Candidate(number, LeaseRecord.newIdentity(LEASE), null, 0, "safety leased, \"quoted\"", secret);
     }
 
-    private static Candidate renewed(Candidate candidate) {
+    private static Candidate withNextHeartbeat(Candidate candidate) {
         return new Candidate(
                 candidate.number(),
                 candidate.identity(),
@@ -93,18 +94,18 @@ public abstract class LeaseStoreContract {
 
     @Test
     void newRecordHasNoHolderAndIsTheSameForAll() throws Exception {
-        List<LeaseRecord> seen = race(contender -> {
-            Session session = open();
+        List<LeaseRecord> seen = runConcurrently(contender -> {
+            Session session = openSession();
             return () -> session.read(ELECTION);
         });
         assertEquals(0, seen.get(0).holder());
-        assertEquals(Collections.nCopies(CONTENDERS, open().read(ELECTION)), seen);
+        assertEquals(Collections.nCopies(CONTENDERS, openSession().read(ELECTION)), seen);
     }
 
     @Test
     void writeIsSeenAtOnceByAllWithEveryBit() throws Exception {
-        Session writer = open();
-        Session reader = open();
+        Session writer = openSession();
+        Session reader = openSession();
         LeaseRecord present = reader.read(ELECTION);
         long large = (1L << 62) - 1;
         for (LeaseRecord next : List.of(
@@ -118,23 +119,23 @@ public abstract class LeaseStoreContract {
 
     @Test
     void writeThatExpectsAnyOtherValueChangesNothing() throws Exception {
-        Session session = open();
+        Session session = openSession();
         LeaseRecord held = acquire(session, ELECTION, LEASE);
         for (LeaseRecord other : List.of(
                 new LeaseRecord(held.token() + 1, 1, held.identity(), held.version()),
                 new LeaseRecord(held.token(), 1, LeaseRecord.newIdentity(LEASE), held.version()),
                 new LeaseRecord(held.token(), 1, held.identity(), held.version() + 1),
                 LeaseRecord.FIRST)) {
-            assertEquals(held, session.compareAndSet(ELECTION, other, heldAfter(other, 2, LEASE)));
+            assertEquals(held, session.compareAndSet(ELECTION, other, createNextRecord(other, 2, LEASE)));
         }
-        assertEquals(held, open().read(ELECTION));
+        assertEquals(held, openSession().read(ELECTION));
     }
 
     @Test
     void formerHolderCannotRenew() throws Exception {
-        Session former = open();
+        Session former = openSession();
         LeaseRecord old = acquire(former, ELECTION, LEASE);
-        LeaseRecord present = acquire(open(), ELECTION, LEASE);
+        LeaseRecord present = acquire(openSession(), ELECTION, LEASE);
         LeaseRecord renewal = new LeaseRecord(old.token(), old.holder(), old.identity(), old.version() + 1);
         assertEquals(present, former.compareAndSet(ELECTION, old, renewal));
     }
@@ -142,28 +143,28 @@ public abstract class LeaseStoreContract {
     @Test
     void oneOfManyWritersWins() throws Exception {
         for (int round = 0; round < 5; round++) {
-            List<Boolean> won = race(contender -> {
-                Session session = open();
+            List<Boolean> won = runConcurrently(contender -> {
+                Session session = openSession();
                 LeaseRecord before = session.read(ELECTION);
-                LeaseRecord held = heldAfter(before, contender, LEASE);
+                LeaseRecord held = createNextRecord(before, contender, LEASE);
                 return () -> session.compareAndSet(ELECTION, before, held).equals(held);
             });
             assertEquals(
                     1, Collections.frequency(won, true), "the number of concurrent compareAndSet calls that succeeded");
-            assertEquals(won.indexOf(true) + 1, open().read(ELECTION).holder());
+            assertEquals(won.indexOf(true) + 1, openSession().read(ELECTION).holder());
         }
     }
 
     @Test
     void electionsAndClustersAreApart() throws Exception {
-        Session session = open();
+        Session session = openSession();
         List<String> names = List.of("a", "a.b", "a-b", "a/b ç 'x'", "z".repeat(64));
         List<LeaseRecord> held = new ArrayList<>();
         for (String name : names) {
             assertEquals(0, session.read(name).holder(), name);
             held.add(acquire(session, name, LEASE));
         }
-        assertTrue(session.join(candidate(1)));
+        assertTrue(session.join(createCandidate(1)));
         for (int i = 0; i < names.size(); i++) {
             assertEquals(held.get(i), session.read(names.get(i)));
         }
@@ -174,8 +175,8 @@ public abstract class LeaseStoreContract {
 
     @Test
     void deletedRecordComesBackWithItsTokenItsLeaseAndAnUnknownHolder() throws Exception {
-        Session holder = open();
-        Session earlier = open();
+        Session holder = openSession();
+        Session earlier = openSession();
         earlier.read(ELECTION);
         LeaseRecord held = acquire(holder, ELECTION, Duration.ofMinutes(7));
         assumeTrue(delete(cluster, ELECTION), "records are never deleted");
@@ -200,49 +201,51 @@ public abstract class LeaseStoreContract {
 
     @Test
     void candidatesJoinRenewAndLeave() throws Exception {
-        Session session = open();
-        Candidate ten = candidate(10);
-        Candidate two = candidate(2);
+        Session session = openSession();
+        Candidate ten = createCandidate(10);
+        Candidate two = createCandidate(2);
         assertTrue(session.join(ten));
-        assertTrue(open().join(two));
+        assertTrue(openSession().join(two));
         assertTrue(session.join(ten), "repeating a join must succeed, because its reply may have been lost");
-        assertFalse(session.join(candidate(2)));
-        assertFalse(session.renew(renewed(candidate(2))), "renew must fail for a candidate with another identity");
+        assertFalse(session.join(createCandidate(2)));
+        assertFalse(
+                session.renew(withNextHeartbeat(createCandidate(2))),
+                "renew must fail for a candidate with another identity");
         assertEquals(List.of(two, ten), session.candidates());
 
         session.batch(() -> {
-            assertTrue(session.renew(renewed(ten)));
-            assertEquals(List.of(two, renewed(ten)), session.candidates());
+            assertTrue(session.renew(withNextHeartbeat(ten)));
+            assertEquals(List.of(two, withNextHeartbeat(ten)), session.candidates());
         });
-        open().leave(ten);
-        open().leave(candidate(2));
+        openSession().leave(ten);
+        openSession().leave(createCandidate(2));
         assertEquals(
-                List.of(two, renewed(ten)),
+                List.of(two, withNextHeartbeat(ten)),
                 session.candidates(),
                 "leave must not remove an entry that differs from the given one");
-        open().leave(renewed(ten));
-        assertFalse(session.renew(renewed(renewed(ten))));
+        openSession().leave(withNextHeartbeat(ten));
+        assertFalse(session.renew(withNextHeartbeat(withNextHeartbeat(ten))));
         assertEquals(List.of(two), session.candidates());
     }
 
     @Test
     void oneOfManyCandidatesGetsANumberAndNoneIsLost() throws Exception {
-        List<Boolean> joined = race(contender -> {
-            Session session = open();
-            return () -> session.join(candidate(contender + 1)) && session.join(candidate(1));
+        List<Boolean> joined = runConcurrently(contender -> {
+            Session session = openSession();
+            return () -> session.join(createCandidate(contender + 1)) && session.join(createCandidate(1));
         });
         assertEquals(
                 1, Collections.frequency(joined, true), "the number of concurrent candidates that joined as number 1");
-        assertEquals(CONTENDERS + 1, open().candidates().size());
+        assertEquals(CONTENDERS + 1, openSession().candidates().size());
     }
 
     @Test
     void nextLeaderHasAHigherToken() throws Exception {
         BlockingQueue<Long> ofFirst = new LinkedBlockingQueue<>();
         BlockingQueue<Long> ofSecond = new LinkedBlockingQueue<>();
-        try (Election second = election(ofSecond)) {
+        try (Election second = createElection(ofSecond)) {
             long token;
-            try (Election first = election(ofFirst)) {
+            try (Election first = createElection(ofFirst)) {
                 first.start();
                 token = ofFirst.take();
                 second.start();
@@ -251,7 +254,7 @@ public abstract class LeaseStoreContract {
         }
     }
 
-    private Election election(BlockingQueue<Long> tokens) throws Exception {
+    private Election createElection(BlockingQueue<Long> tokens) throws Exception {
         return Election.builder(cluster)
                 .register(store())
                 .bind("127.0.0.1:0")
@@ -265,7 +268,7 @@ public abstract class LeaseStoreContract {
     }
 
     /** Runs the operations of all competing clients concurrently, and returns their results. */
-    private static <T> List<T> race(Contender<T> contender) throws Exception {
+    private static <T> List<T> runConcurrently(Contender<T> contender) throws Exception {
         CyclicBarrier start = new CyclicBarrier(CONTENDERS);
         List<Callable<T>> operations = new ArrayList<>();
         for (int number = 1; number <= CONTENDERS; number++) {

@@ -12,10 +12,10 @@ public enum Observation {
     LEADER_CHANGE,
     /** A node crashed while one of its writes was not durable yet. */
     CRASH_DURING_WRITE,
-    /** A fault began while nobody led. */
+    /** A fault began while there was no leader. */
     FAULT_DURING_ELECTION,
-    /** Your kernel published a notice. */
+    /** Your kernel published a notice, such as the answer to a client. */
     RESULT,
-    /** The application published a notice under a second leader. */
+    /** Your kernel published a notice after the leadership had moved to another node. */
     RESULT_AFTER_FAILOVER
 }

@@ -23,7 +23,7 @@ final class ObservationCollector implements Checker {
     private final Map<NodeId, Integer> unfinishedWrites = new HashMap<>();
     private Supplier<Optional<NodeId>> leaders = Optional::empty;
 
-    /** The leader before the present event. */
+    /** The node that was the leader before the current event. */
     private Optional<NodeId> leader = Optional.empty();
 
     private Optional<NodeId> firstLeader = Optional.empty();

@@ -4,12 +4,12 @@ import java.util.Set;
 import net.jqwik.api.statistics.Statistics;
 
 /**
- * The situations that occurred in a run. A property uses them to verify that its tries reach the situations that it is
- * meant to test. Immutable.
+ * The situations that occurred in a run. A jqwik property uses them to verify that its tries reach the situations that
+ * it is meant to test. Immutable.
  */
 public final class Observations {
 
-    /** The result of a try that only repeated a recorded run, and so counts for no statistics. */
+    /** The result of a try that only replayed a recorded run. It is left out of the statistics. */
     static final Observations OF_REPLAY = new Observations(Set.of(), false);
 
     private final Set<Observation> seen;
@@ -20,19 +20,22 @@ public final class Observations {
         this.counts = counts;
     }
 
-    /** Returns whether this happened in the run. */
+    /** Returns whether the given situation occurred in the run. */
     public boolean has(Observation observation) {
         return seen.contains(observation);
     }
 
-    /** Returns whether the run was observed, and this did not happen in it. */
+    /**
+     * Returns whether the given situation did not occur. Always returns false for a replayed run, which is not
+     * observed.
+     */
     boolean lacks(Observation observation) {
         return counts && !has(observation);
     }
 
     /**
-     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless at least this percentage of the tries
-     * had the observation. Call it in every try of a {@code @Property}.
+     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless at least this
+     * percentage of the tries had the observation. Call it in every try of a {@code @Property}.
      */
     public Observations cover(Observation observation, double percent) {
         if (!(percent >= 0 && percent <= 100)) {

@@ -11,16 +11,16 @@ import java.util.Random;
 import java.util.function.Function;
 
 /** The client requests of one scenario. They are derived from its seed, so a recorded run need not contain them. */
-record Operations(List<Timed> all) {
+record Operations(List<TimedOperation> all) {
 
     static final Operations NONE = new Operations(List.of());
 
-    record Timed(long atNanos, Ask operation) {}
+    record TimedOperation(long atNanos, Ask operation) {}
 
     /**
      * Generates the requests of a scenario.
      *
-     * @param intervalNanos the mean time between two operations; 0 for none
+     * @param intervalNanos the mean time between two operations, or 0 to generate none
      */
     record Source(long intervalNanos, Function<Random, Ask> next) {
 
@@ -29,11 +29,11 @@ record Operations(List<Timed> all) {
         /**
          * Generates the operations of a scenario. A shorter scenario with the same seed gets a prefix of the same list.
          */
-        Operations draw(Scenario scenario) {
-            List<Timed> all = new ArrayList<>();
+        Operations generate(Scenario scenario) {
+            List<TimedOperation> all = new ArrayList<>();
             Random random = new Random(scenario.seed());
             for (long at = 0; intervalNanos > 0 && at < scenario.untilNanos(); at += intervalNanos) {
-                all.add(new Timed(at + random.nextLong(intervalNanos), next.apply(random)));
+                all.add(new TimedOperation(at + random.nextLong(intervalNanos), next.apply(random)));
             }
             return new Operations(all);
         }
@@ -45,7 +45,7 @@ record Operations(List<Timed> all) {
      */
     void schedule(Simulation simulation, SystemRun election) {
         List<NodeId> nodes = simulation.nodes();
-        for (Timed each : all) {
+        for (TimedOperation each : all) {
             simulation.at(each.atNanos(), now -> {
                 int choice = now.choices().choose("operations", 2 * nodes.size() + 1);
                 if (choice > 0) {

@@ -13,15 +13,15 @@ import java.util.concurrent.BlockingQueue;
  * after its delay.
  */
 final class Pipe {
-    private static final int CHUNK = 8 * 1024;
+    private static final int CHUNK_BYTES = 8 * 1024;
     private static final int MAX_QUEUED = 64;
 
-    /** Bytes that have arrived: an empty array at the end of the stream, null for a broken connection. */
-    private static final class Piece {
+    /** A chunk of received data. {@code bytes} is empty at the end of the stream, and null if the connection broke. */
+    private static final class Chunk {
         private final byte[] bytes;
         private final long dueNanos;
 
-        Piece(byte[] bytes, long dueNanos) {
+        Chunk(byte[] bytes, long dueNanos) {
             this.bytes = bytes;
             this.dueNanos = dueNanos;
         }
@@ -31,7 +31,7 @@ final class Pipe {
     private final Socket from;
     private final Socket to;
     private final Runnable onReset;
-    private final BlockingQueue<Piece> waiting = new ArrayBlockingQueue<>(MAX_QUEUED);
+    private final BlockingQueue<Chunk> waiting = new ArrayBlockingQueue<>(MAX_QUEUED);
     private volatile boolean lost;
 
     Pipe(Direction direction, Socket from, Socket to, Runnable onReset) {
@@ -41,8 +41,8 @@ final class Pipe {
         this.onReset = onReset;
     }
 
-    /** Whether bytes of this stream were discarded. */
-    boolean hasLost() {
+    /** Returns whether bytes of this stream were discarded. */
+    boolean hasLostBytes() {
         return lost;
     }
 
@@ -55,10 +55,10 @@ final class Pipe {
         onReset.run();
     }
 
-    /** Reads until the end of the stream. */
-    void read() throws InterruptedException {
+    /** Reads from the source socket into the queue until the stream ends. */
+    void readUntilEnd() throws InterruptedException {
         long lastDue = System.nanoTime();
-        byte[] chunk = new byte[CHUNK];
+        byte[] chunk = new byte[CHUNK_BYTES];
         byte[] bytes;
         do {
             try {
@@ -68,17 +68,17 @@ final class Pipe {
             } catch (IOException e) {
                 bytes = null;
             }
-            long due = direction.dueNanos();
+            long due = direction.drawDueTime();
             lastDue = due - lastDue > 0 ? due : lastDue;
-            waiting.put(new Piece(bytes, lastDue));
+            waiting.put(new Chunk(bytes, lastDue));
         } while (bytes != null && bytes.length > 0);
     }
 
-    /** Writes what was read, until the end of the stream, each piece when it is due. */
-    void write() throws InterruptedException {
+    /** Writes each queued chunk to the destination socket when its delay has passed, until the stream ends. */
+    void writeUntilEnd() throws InterruptedException {
         direction.add(this);
         try {
-            Piece piece;
+            Chunk piece;
             do {
                 piece = waiting.take();
                 boolean end = piece.bytes == null || piece.bytes.length == 0;
@@ -86,7 +86,8 @@ final class Pipe {
                     return;
                 }
                 if (piece.bytes == null || (end && lost)) {
-                    reset(); // the connection broke, or lost bytes, which a normal end would hide
+                    // The connection broke or has lost bytes. Closing it normally would hide that from the receiver.
+                    reset();
                     return;
                 }
             } while (piece.bytes.length > 0 && forward(piece.bytes));

@@ -24,17 +24,12 @@ import java.util.stream.Stream;
 /**
  * Servers on this machine, each in its own process, that a test or a demonstration can kill, pause and restart.
  *
- * <pre>{@code
- * try (ProcessCluster cluster = new ProcessCluster(directory, 3, id -> List.of("./my-server", "--id", "" + id))) {
- *     cluster.startAll();
- *     cluster.kill(3);
- *     cluster.start(3);
- * }
- * }</pre>
+ * <pre>{@code try (ProcessCluster cluster = new ProcessCluster(directory, 3, id -> List.of("./my-server", "--id", "" +
+ * id))) { cluster.startAll(); cluster.kill(3); cluster.start(3); } }</pre>
  *
  * <p>The output of node 3 goes to {@code node-3.log} in the directory, and line by line to {@link #listener}. All
- * processes are killed when this is closed and when this JVM ends. A JVM that is killed itself cannot do that; for this
- * case a server written in Java calls {@link #endWithParent}.
+ * processes are killed when the cluster is closed and when this JVM exits. If this JVM is itself killed, it cannot do
+ * that, so a server written in Java should call {@link #endWithParent}.
  *
  * <p>Thread-safe.
  */
@@ -62,7 +57,7 @@ public final class ProcessCluster implements AutoCloseable {
      *
      * @param directory the directory for the logs; created if it does not exist
      * @param size the number of nodes; their ids are 1 to {@code size}
-     * @param command returns the command line of a node, called at each of its starts
+     * @param command a function that returns the command line of a node; it is called each time the node starts
      */
     public ProcessCluster(Path directory, int size, IntFunction<List<String>> command) throws IOException {
         this.directory = Files.createDirectories(directory);
@@ -72,15 +67,16 @@ public final class ProcessCluster implements AutoCloseable {
     }
 
     /**
-     * Returns the command line of a Java program in a small JVM with the Java, the class path and the options of this
-     * one, so that it can use the same class data archive.
+     * Returns the command line that runs a Java program in a JVM with a small heap. That JVM uses the same JDK, class
+     * path and options as the current JVM, so that both can use the same class data sharing archive.
      *
      * @param options options for the JVM, such as another class path; they override all others
      */
     public static List<String> java(List<String> options, String mainClass, List<String> arguments) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        // peers notice the end of a killed process sooner if the system has less of its memory to free
+        // Keep the heap small. Peers notice the death of a killed process sooner if the operating system has less
+        // memory to free.
         words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmn12m", "-Xmx256m"));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(option -> !option.matches("-agent.*|-javaagent.*|-XX:(ArchiveClassesAtExit|AOTCacheOutput).*"))
@@ -101,10 +97,11 @@ public final class ProcessCluster implements AutoCloseable {
                 () -> {
                     try {
                         while (System.in.read() >= 0) {
-                            // only the end of input matters: the system closes the pipe when the parent ends
+                            // Only the end of input matters: the operating system closes the pipe when the parent
+                            // exits.
                         }
                     } catch (IOException e) {
-                        // a broken pipe is the end too
+                        // A broken pipe also means that the parent has exited.
                     }
                     Runtime.getRuntime().halt(1);
                 },
@@ -113,7 +110,10 @@ public final class ProcessCluster implements AutoCloseable {
         watch.start();
     }
 
-    /** Sets a consumer of each line that a node prints, with the node's id. A thread of that node calls it. */
+    /**
+     * Sets a consumer that receives the node's id and each line that the node prints. It is called from a separate
+     * thread for each node.
+     */
     public ProcessCluster listener(BiConsumer<Integer, String> lines) {
         listener = lines;
         return this;
@@ -124,7 +124,7 @@ public final class ProcessCluster implements AutoCloseable {
         return IntStream.rangeClosed(1, size).boxed().toList();
     }
 
-    /** Starts the nodes that do not run. */
+    /** Starts all nodes that are not running. */
     public void startAll() throws IOException {
         for (int id : ids()) {
             if (!runs(id)) {
@@ -136,8 +136,8 @@ public final class ProcessCluster implements AutoCloseable {
     /**
      * Starts a node.
      *
-     * @throws IOException if there is no such program, or this is closed
-     * @throws IllegalStateException if the node runs
+     * @throws IOException if the program cannot be started, or the cluster is closed
+     * @throws IllegalStateException if the node is already running
      */
     public synchronized void start(int id) throws IOException {
         if (closed) {
@@ -148,13 +148,13 @@ public final class ProcessCluster implements AutoCloseable {
         }
         Process process =
                 new ProcessBuilder(command.apply(id)).redirectErrorStream(true).start();
-        Thread reader = new Thread(() -> read(id, process), "output-of-node-" + id);
+        Thread reader = new Thread(() -> copyOutput(id, process), "output-of-node-" + id);
         reader.setDaemon(true);
         nodes.put(id, new Node(process, reader));
         reader.start();
     }
 
-    private void read(int id, Process process) {
+    private void copyOutput(int id, Process process) {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8);
                 BufferedWriter log =
                         Files.newBufferedWriter(log(id), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
@@ -168,16 +168,17 @@ public final class ProcessCluster implements AutoCloseable {
                 listener.accept(id, line);
             }
         } catch (IOException e) {
-            return; // the node was killed while it printed; what it printed before is kept
+            // The node was killed while it was printing. Its earlier output is already in the log.
+            return;
         }
     }
 
-    /** Returns the process of a node, or of its last start if it does not run. */
+    /** Returns the process of a node, or its most recent process if the node is not running. */
     public ProcessHandle process(int id) {
-        return node(id).process().toHandle();
+        return requireNode(id).process().toHandle();
     }
 
-    private Node node(int id) {
+    private Node requireNode(int id) {
         Node node = nodes.get(id);
         if (node == null) {
             throw new IllegalStateException("node " + id + " was never started");
@@ -185,13 +186,13 @@ public final class ProcessCluster implements AutoCloseable {
         return node;
     }
 
-    /** Whether the node has a process, paused or not. */
+    /** Returns whether the node's process is alive. A paused process counts as alive. */
     public boolean runs(int id) {
         Node node = nodes.get(id);
         return node != null && node.process().isAlive();
     }
 
-    /** Kills a node (SIGKILL), and returns when it has ended. Does nothing if it does not run. */
+    /** Kills a node (SIGKILL) and waits until it has exited. Does nothing if the node is not running. */
     public void kill(int id) {
         if (runs(id)) {
             process(id).destroyForcibly();
@@ -199,41 +200,46 @@ public final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    /** Asks a node to terminate (SIGTERM), and returns at once. On Windows this kills it. */
+    /** Asks a node to terminate (SIGTERM), and returns at once. On Windows, the node is killed instead. */
     public void stop(int id) {
-        process(id).destroy(); // Process.destroy would close its input, too
+        // Use the ProcessHandle, because Process.destroy would also close the node's standard input.
+        process(id).destroy();
     }
 
     /** Waits until the node has ended and its output has been read. */
     public void awaitEnd(int id) {
-        node(id).process().onExit().join();
+        requireNode(id).process().onExit().join();
         try {
-            // with a time limit, because a child of the node may keep its output open
-            node(id).reader().join(READ_MILLIS);
+            // The wait is limited, because a child of the node may keep the output stream open.
+            requireNode(id).reader().join(READ_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Pauses a node (SIGSTOP), as an operating system or a hypervisor may. On Linux it has stopped when this returns. */
+    /**
+     * Pauses a node (SIGSTOP), as an operating system or a hypervisor may. On Linux, this method waits until all
+     * threads of the node have stopped.
+     */
     public void pause(int id) throws IOException {
-        signal("-STOP", id);
-        // on a busy machine its threads go on for a moment
+        sendSignal("-STOP", id);
+        // On a busy machine, the node's threads keep running for a moment after the signal.
         Path threads = Path.of("/proc", Long.toString(process(id).pid()), "task");
         long end = System.nanoTime() + LONGEST_STOP_NANOS;
-        while (Files.isDirectory(threads) && anyThreadRunning(threads) && System.nanoTime() < end) {
+        while (Files.isDirectory(threads) && isAnyThreadRunning(threads) && System.nanoTime() < end) {
             LockSupport.parkNanos(100_000);
         }
     }
 
-    private static boolean anyThreadRunning(Path threads) throws IOException {
+    private static boolean isAnyThreadRunning(Path threads) throws IOException {
         try (Stream<Path> each = Files.list(threads)) {
             return each.map(thread -> thread.resolve("stat")).anyMatch(stat -> {
                 try {
                     String text = Files.readString(stat, StandardCharsets.ISO_8859_1);
                     return text.charAt(text.lastIndexOf(')') + 2) != 'T';
                 } catch (IOException e) {
-                    return false; // this thread has ended
+                    // That thread has exited in the meantime.
+                    return false;
                 }
             });
         }
@@ -241,16 +247,16 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Resumes a paused node (SIGCONT). */
     public void resume(int id) throws IOException {
-        signal("-CONT", id);
+        sendSignal("-CONT", id);
     }
 
-    /** Whether {@link #pause} works here; it does not on Windows. */
+    /** Returns whether {@link #pause} is supported on this operating system. It is not supported on Windows. */
     public static boolean canPause() {
         return !System.getProperty("os.name").toLowerCase(Locale.ROOT).contains("windows");
     }
 
-    private void signal(String signal, int id) throws IOException {
-        // Java has no portable way to send a signal
+    private void sendSignal(String signal, int id) throws IOException {
+        // Java has no portable way to send a signal.
         String pid = Long.toString(process(id).pid());
         int status =
                 new ProcessBuilder("kill", signal, pid).start().onExit().join().exitValue();
@@ -261,17 +267,17 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Writes a line to the node's standard input. */
     public void tell(int id, String line) throws IOException {
-        var in = node(id).process().getOutputStream();
+        var in = requireNode(id).process().getOutputStream();
         in.write((line + "\n").getBytes(StandardCharsets.UTF_8));
         in.flush();
     }
 
-    /** Returns the file with the output of all starts of the node. */
+    /** Returns the path of the node's log file, which collects its output across restarts. */
     public Path log(int id) {
         return directory.resolve("node-" + id + ".log");
     }
 
-    /** Returns the last five lines that the node printed, which may tell why it does not run. */
+    /** Returns the last five lines that the node printed, which may show why it is not running. */
     public String lastLines(int id) {
         if (!runs(id) && nodes.containsKey(id)) {
             awaitEnd(id);
@@ -304,7 +310,8 @@ public final class ProcessCluster implements AutoCloseable {
         try {
             Runtime.getRuntime().removeShutdownHook(atExit);
         } catch (IllegalStateException e) {
-            return; // this JVM is ending
+            // This JVM is already shutting down.
+            return;
         }
     }
 

@@ -27,7 +27,7 @@ final class ScenarioGenerator {
     private static final long SECOND = 1_000 * MS;
     private static final int FEW_KINDS = 5;
 
-    /** Just below the 1 % that the library tolerates by default. */
+    /** The clock drift in parts per billion. It is just below the 1 % that the library tolerates by default. */
     private static final long DRIFT_PPB = 9_900_000;
 
     private static final Set<FaultKind> CONDITIONS =
@@ -37,7 +37,7 @@ final class ScenarioGenerator {
      * Faults that are left out of liveness tests, because they disable some of the simulator's checks or keep the
      * cluster from settling.
      */
-    private static final Set<FaultKind> HIDE_LIVENESS = EnumSet.of(
+    private static final Set<FaultKind> EXCLUDED_FROM_LIVENESS_TESTS = EnumSet.of(
             FaultKind.SLOW_LINK,
             FaultKind.LEADERSHIP_TRANSFER,
             FaultKind.LOST_DISK,
@@ -58,24 +58,24 @@ final class ScenarioGenerator {
                 .filter(kind -> kind == FaultKind.PARTITION || kind == FaultKind.ONE_WAY_CUT)
                 .toList();
         this.endsInLastingCut = !cuts.isEmpty() && draw.choose(6) == 0;
-        // a user who names only a few kinds wants to see them often
+        // A user who selects only a few kinds of fault wants each of them to occur often.
         int least = allowed.size() <= FEW_KINDS ? 4 : 1;
         allowed.stream()
-                .filter(kind -> draw.choose(6) < Math.max(least, sixthsOfScenarios(kind)))
+                .filter(kind -> draw.choose(6) < Math.max(least, frequencyInSixths(kind)))
                 .forEach(kinds::add);
         if (endsInLastingCut) {
-            kinds.removeAll(HIDE_LIVENESS);
+            kinds.removeAll(EXCLUDED_FROM_LIVENESS_TESTS);
             kinds.addAll(cuts);
         }
         if (CONDITIONS.containsAll(kinds)) {
             List<FaultKind> injected =
                     allowed.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
-            kinds.addAll(injected.isEmpty() ? allowed : List.of(oneOf(injected)));
+            kinds.addAll(injected.isEmpty() ? allowed : List.of(pickOne(injected)));
         }
     }
 
     /** Returns in how many of six scenarios, on average, this kind of fault occurs. */
-    private static int sixthsOfScenarios(FaultKind kind) {
+    private static int frequencyInSixths(FaultKind kind) {
         return switch (kind) {
             case CRASH, PARTITION -> 5;
             case FAILING_DISK, LOST_DISK, RESTORED_DISK -> 1;
@@ -84,16 +84,16 @@ final class ScenarioGenerator {
         };
     }
 
-    <T> T oneOf(List<T> values) {
+    <T> T pickOne(List<T> values) {
         return values.get(draw.choose(values.size()));
     }
 
-    FaultScenario scenario(
+    FaultScenario generate(
             int nodes, String algorithm, String safety, List<ScenarioSetting> settings, Operations.Source operations) {
         Scenario scenario = Scenario.of("generated", "election")
                 .withSeed(seed)
-                .with(cluster(nodes, algorithm, safety))
-                .with(network(), clocks(), storage());
+                .with(generateCluster(nodes, algorithm, safety))
+                .with(generateNetwork(), generateClocks(), generateStorage());
         if (!settings.isEmpty()) {
             scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
         }
@@ -114,12 +114,12 @@ final class ScenarioGenerator {
         boolean hasFixedEnd =
                 settings.stream().anyMatch(setting -> setting.key().equals("until"));
         if (hasFixedEnd && scenario.untilNanos() <= faultsEndNanos) {
-            throw new IllegalArgumentException("the setting until ends the run at "
+            throw new IllegalArgumentException("the setting 'until' ends the run at "
                     + Units.duration(scenario.untilNanos()) + ", before the faults end at "
-                    + Units.duration(faultsEndNanos) + "; raise until, or shorten the faults with lasting(...)");
+                    + Units.duration(faultsEndNanos) + "; increase 'until', or shorten the faults with lasting(...)");
         }
-        Scenario whole = scenario.withFaults(fixedFaults(scenario))
-                .until(hasFixedEnd ? scenario.untilNanos() : faultsEndNanos + recoveryNanos(scenario));
+        Scenario whole = scenario.withFaults(generateFixedFaults(scenario))
+                .until(hasFixedEnd ? scenario.untilNanos() : faultsEndNanos + computeRecoveryNanos(scenario));
         List<FaultKind> injected =
                 kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
         return new FaultScenario(whole, new FaultInjector.Plan(injected, faultsEndNanos, endsInLastingCut), operations);
@@ -128,7 +128,7 @@ final class ScenarioGenerator {
     /**
      * Returns the fault-free time at the end of the run, in which the cluster must recover and meet the expectations.
      */
-    private static long recoveryNanos(Scenario scenario) {
+    private static long computeRecoveryNanos(Scenario scenario) {
         long expected = scenario.expect().at(scenario.cluster().safety()).eventually().stream()
                 .mapToLong(each -> each.withinNanos())
                 .max()
@@ -136,7 +136,7 @@ final class ScenarioGenerator {
         return Math.max(expected, ElectionSystem.boundNanos(scenario)) + SECOND;
     }
 
-    private List<Fault> fixedFaults(Scenario scenario) {
+    private List<Fault> generateFixedFaults(Scenario scenario) {
         List<Fault> faults = new ArrayList<>(scenario.faults());
         if (kinds.contains(FaultKind.MEMBER_CHANGE)) {
             int nodes = scenario.cluster().ids().size();
@@ -148,9 +148,9 @@ final class ScenarioGenerator {
         return faults;
     }
 
-    private Scenario.Cluster cluster(int nodes, String algorithm, String safety) {
-        // A cut tests liveness only if it outlasts the time in which a leader must be elected (guarantee L1). Short
-        // timeouts keep that time short.
+    private Scenario.Cluster generateCluster(int nodes, String algorithm, String safety) {
+        // A network cut tests liveness only if it lasts longer than the time within which the library guarantees to
+        // elect a leader. Short timeouts keep that time short.
         long timeout = 100 * MS * draw.between(2, endsInLastingCut ? 3 : 5);
         long lease = 500 * MS + (endsInLastingCut ? 0 : 100 * MS * draw.choose(2) * draw.between(1, 20));
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT
@@ -160,26 +160,26 @@ final class ScenarioGenerator {
         return draw.choose(2) == 0 ? cluster : cluster.withPreemption("after-stable", 100 * MS * draw.between(3, 20));
     }
 
-    private Conditions.Network network() {
-        Latency latency = new Latency.Uniform(200_000, oneOf(List.of(300_000L, 2 * MS, 10 * MS, 30 * MS)));
+    private Conditions.Network generateNetwork() {
+        Latency latency = new Latency.Uniform(200_000, pickOne(List.of(300_000L, 2 * MS, 10 * MS, 30 * MS)));
         if (!kinds.contains(FaultKind.UNRELIABLE_NETWORK)) {
             return new Conditions.Network(latency, 0, 0, 0, SECOND, false);
         }
         return new Conditions.Network(
                 latency,
-                oneOf(List.of(0, 0, 5_000, 50_000)),
-                oneOf(List.of(0, 20_000, 50_000)),
-                oneOf(List.of(5_000, 20_000, 100_000)),
+                pickOne(List.of(0, 0, 5_000, 50_000)),
+                pickOne(List.of(0, 20_000, 50_000)),
+                pickOne(List.of(5_000, 20_000, 100_000)),
                 500 * MS * draw.between(1, 6),
                 true);
     }
 
-    private Conditions.Clocks clocks() {
+    private Conditions.Clocks generateClocks() {
         return new Conditions.Clocks(kinds.contains(FaultKind.CLOCK_DRIFT) ? DRIFT_PPB : 0, SECOND);
     }
 
-    private Conditions.Storage storage() {
+    private Conditions.Storage generateStorage() {
         return new Conditions.Storage(
-                new Latency.Uniform(500_000, oneOf(List.of(2 * MS, 20 * MS))), true, draw.choose(2) == 0, false);
+                new Latency.Uniform(500_000, pickOne(List.of(2 * MS, 20 * MS))), true, draw.choose(2) == 0, false);
     }
 }

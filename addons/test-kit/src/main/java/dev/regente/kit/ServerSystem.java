@@ -82,8 +82,8 @@ record ServerSystem(
             }
 
             /**
-             * Passes on the election's weaker guarantees if members change: a cluster that grew from one voter depends
-             * on that voter's disk.
+             * Returns the election's weaker guarantees if the scenario changes the members, because a cluster that grew
+             * from a single voter depends on that voter's disk.
              */
             @Override
             public Optional<Map<String, Set<Assumption>>> claims() {
@@ -122,7 +122,10 @@ record ServerSystem(
         };
     }
 
-    /** Runs both kernels on each node, connected like an election and its attachment in production. */
+    /**
+     * Runs the election's kernel and the user's kernel on each node, and routes events between them as an {@code
+     * Attachment} does in production.
+     */
     private final class CombinedProgram implements Program {
         private final Program election;
         private final List<NodeId> nodes;

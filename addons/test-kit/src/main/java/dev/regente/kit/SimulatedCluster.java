@@ -31,9 +31,9 @@ import java.util.stream.LongStream;
 
 /**
  * A cluster of your own server in virtual time. Every node runs the library's election and your kernel, connected by
- * the same two functions that {@link dev.regente.election.Attachment} takes in production. Every run draws other
- * conditions (latencies, loss, clocks, disks) and other faults (crashes, pauses, partitions, one-way cuts), and ends
- * with a time without faults.
+ * the same two functions that {@link dev.regente.election.Attachment} takes in production. Every run has different
+ * random conditions (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends
+ * with a fault-free period.
  *
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
  */
@@ -65,7 +65,10 @@ public final class SimulatedCluster {
         return new SimulatedCluster(nodes, Optional.empty());
     }
 
-    /** Creates the cluster of a generated scenario, which decides its nodes, its election, its faults and its operations. */
+    /**
+     * Creates the cluster of a generated scenario, which decides its nodes, its election, its faults and its
+     * operations.
+     */
     public static SimulatedCluster of(FaultScenario scenario) {
         return new SimulatedCluster(scenario.nodes().size(), Optional.of(scenario));
     }
@@ -83,7 +86,7 @@ public final class SimulatedCluster {
         return this;
     }
 
-    /** Sets the level, {@code tokens} or {@code leased}; {@code leased} by default. */
+    /** Sets the safety level, {@code tokens} or {@code leased}. The default is {@code leased}. */
     public SimulatedCluster safety(String level) {
         requireNotGenerated("safety", "FaultScenarios.safety");
         safety = level;
@@ -100,42 +103,63 @@ public final class SimulatedCluster {
         return this;
     }
 
-    /** Does the same as {@link dev.regente.election.ElectionBuilder#asksBeforeHandOff}. */
+    /**
+     * Makes the election ask your kernel before it transfers leadership, like {@link
+     * dev.regente.election.ElectionBuilder#asksBeforeHandOff}.
+     */
     public SimulatedCluster asksBeforeHandOff() {
         asksFirst = true;
         return this;
     }
 
-    /** Sets the factory of your kernel, called at each start of a node: a crash loses all that is not on disk. */
+    /**
+     * Sets the factory of your kernel. It is called each time a node starts, so a crash loses all state that is not on
+     * disk.
+     */
     public SimulatedCluster server(Function<NodeId, ? extends Kernel<?>> kernel) {
         return serverWithPeers((node, peers) -> kernel.apply(node));
     }
 
-    /** Sets a factory that gets the node and all other nodes. With it, a failing run can be shrunk to fewer nodes. */
+    /**
+     * Like {@link #server}, but the factory also receives the ids of the other nodes. This allows a failing run to be
+     * shrunk to fewer nodes.
+     */
     public SimulatedCluster serverWithPeers(BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> kernel) {
         server = kernel;
         return this;
     }
 
-    /** Does the same as {@link dev.regente.election.Attachment#fromElection}. */
+    /**
+     * Sets the function that translates election events into requests for your kernel, like {@link
+     * dev.regente.election.Attachment#fromElection}.
+     */
     public SimulatedCluster fromElection(Function<ElectionEvent, List<Ask>> translation) {
         fromElection = translation;
         return this;
     }
 
-    /** Does the same as {@link dev.regente.election.Attachment#toElection}. */
+    /**
+     * Sets the function that translates your kernel's notices into requests for the election, like {@link
+     * dev.regente.election.Attachment#toElection}.
+     */
     public SimulatedCluster toElection(Function<Notice, List<ElectionRequest>> translation) {
         toElection = translation;
         return this;
     }
 
-    /** Does the same as {@link dev.regente.election.Attachment#keepsLast}; other stores keep all their records. */
+    /**
+     * Makes the named store keep only its last record, like {@link dev.regente.election.Attachment#keepsLast}. Other
+     * stores keep all their records.
+     */
     public SimulatedCluster keepsLast(String store) {
         keptLast.add(store);
         return this;
     }
 
-    /** Adds a factory of checkers. Each run has a new one, called after every event, which sees the whole world. */
+    /**
+     * Adds a checker. The factory creates a new instance for each run, which is called after every event and can
+     * inspect all nodes.
+     */
     public SimulatedCluster check(Supplier<? extends Checker> checker) {
         checks.add(checker);
         return this;
@@ -161,8 +185,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Sets the clients: the code schedules itself with {@code simulation.at(...)} and sends requests to your kernel
-     * with {@code simulation.ask(node, SimulatedCluster.SERVER, ask)}.
+     * Sets the code that simulates clients. It schedules its actions with {@code simulation.at(...)}, and sends
+     * requests to your kernel with {@code simulation.ask(node, SimulatedCluster.SERVER, ask)}.
      */
     public SimulatedCluster clients(Consumer<Simulation> work) {
         clients = work;
@@ -176,14 +200,18 @@ public final class SimulatedCluster {
         return this;
     }
 
-    /** The name of your kernel's part in {@code world.kernel(node, SERVER, ...)}, {@code world.disk(node)} and asks. */
+    /**
+     * The name that identifies your kernel on a simulated node, as in {@code world.kernel(node, SERVER, ...)} and
+     * {@code simulation.ask(node, SERVER, ...)}, and on the node's disk.
+     */
     public static final String SERVER = "server";
 
     /**
-     * Runs the cluster this many times under random conditions, with seeds from 1.
+     * Runs the cluster {@code count} times under random conditions, with seeds from 1. With {@code
+     * -Dregente.replay=FILE}, only the recorded run is replayed, and its trace is printed.
      *
-     * @throws AssertionError at the first violation that a checker or the election's own checks find, or exception of a
-     *     kernel; with {@code -Dregente.replay=FILE} only that run is repeated, and its trace printed
+     * @throws AssertionError as soon as a checker or the election's own checks find a violation, or a kernel throws an
+     *     exception
      */
     public void runs(int count) {
         requireNotGenerated("runs", "run()");
@@ -200,12 +228,12 @@ public final class SimulatedCluster {
      * Runs the generated scenario, and returns the situations that occurred in it. Warns on standard error if there is
      * an {@link #invariant} but your kernel published no notice.
      *
-     * @throws AssertionError as {@link #runs} does
+     * @throws AssertionError if a check fails or a kernel throws an exception
      */
     public Observations run() {
         FaultScenario scenario = generated.orElseThrow(() ->
                 new IllegalStateException("run() needs SimulatedCluster.of(scenario); use run(seed) or runs(count)"));
-        Observations observations = scenario.check(this::system);
+        Observations observations = scenario.check(this::createSystem);
         if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
             System.err.println(
                     "WARNING: seed " + scenario.seed() + " did not test " + String.join(", ", invariants)
@@ -215,7 +243,7 @@ public final class SimulatedCluster {
         return observations;
     }
 
-    private ServerSystem system(Operations operations) {
+    private ServerSystem createSystem(Operations operations) {
         if (server == null) {
             throw new IllegalStateException("no server is set: call server(MyKernel::new) before running the cluster");
         }
@@ -231,7 +259,7 @@ public final class SimulatedCluster {
     }
 
     private void runSeeds(LongStream seeds, LongFunction<String> place) {
-        ServerSystem system = system(Operations.NONE);
+        ServerSystem system = createSystem(Operations.NONE);
         RunFile recorded = FailedRuns.loadRequestedReplay();
         if (recorded != null) {
             if (recorded.scenario().system().equals(system.name())) {
@@ -249,7 +277,7 @@ public final class SimulatedCluster {
             ScenarioRun run = new ScenarioRun(system, drawn);
             ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
             if (!outcome.held()) {
-                throw FailedRuns.error(run, outcome, place.apply(seed));
+                throw FailedRuns.saveAndCreateError(run, outcome, place.apply(seed));
             }
         });
     }

@@ -1,7 +1,8 @@
 /**
- * Tools for the tests of teams and labs. For a kernel of your own, or a server of your own with the library's election,
- * in virtual time under faults: {@link dev.regente.kit.KernelTest}, {@link dev.regente.kit.SimulatedCluster}. For any
- * program that communicates over TCP, with faults on real connections: {@link dev.regente.kit.FaultyNetwork}.
+ * Tools for testing distributed programs under faults. {@link dev.regente.kit.KernelTest} tests your own algorithm in
+ * virtual time, and {@link dev.regente.kit.SimulatedCluster} tests your own server together with the library's
+ * election. {@link dev.regente.kit.FaultyNetwork} injects faults into the real connections of any program that
+ * communicates over TCP.
  */
 @NullMarked
 package dev.regente.kit;

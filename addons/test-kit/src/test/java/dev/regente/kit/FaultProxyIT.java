@@ -160,7 +160,7 @@ class FaultProxyIT {
         assertThat(receive(3)).isEqualTo("one");
         proxy.toTarget().blackHole();
         send("lost");
-        await(proxy.toTarget()::hasLost);
+        await(proxy.toTarget()::hasLostBytes);
         assertNothingReceived();
         assertThat(proxy.connections()).isOne();
         proxy.heal();
@@ -174,7 +174,7 @@ class FaultProxyIT {
         assertThat(receive(3)).isEqualTo("one");
         proxy.toTarget().blackHole();
         send("lost");
-        await(proxy.toTarget()::hasLost);
+        await(proxy.toTarget()::hasLostBytes);
         client.shutdownOutput();
         assertNothingReceived();
         proxy.heal();

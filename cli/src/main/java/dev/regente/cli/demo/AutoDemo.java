@@ -15,8 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
- * The automatic demonstration. Clients sell while coordinators are killed and restarted; at the end it checks every
- * acknowledged sale on every node.
+ * The automatic demonstration. Clients sell while coordinators are killed and restarted; at the end, every acknowledged
+ * sale is checked on every node. The principal is the preferred leader, which coordinates whenever it is healthy.
  */
 final class AutoDemo {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -27,7 +27,7 @@ final class AutoDemo {
     private final Consumer<String> progress;
     private final SaleLedger ledger = new SaleLedger();
 
-    /** @param progress receives lines of progress */
+    /** Creates a demonstration that reports each step as a line to {@code progress}. */
     AutoDemo(Demo.Settings settings, Nodes nodes, KillScript.Pace pace, Consumer<String> progress) {
         this.settings = settings;
         this.nodes = nodes;
@@ -58,7 +58,7 @@ final class AutoDemo {
         NodeCopies copies = new NodeCopies(manager, nodes);
         Map<String, NodeCopies.Totals> before = new TreeMap<>();
         for (String cpf : SampleUsers.SELLERS) {
-            before.put(cpf, copies.totals(principal, cpf));
+            before.put(cpf, copies.fetchTotals(principal, cpf));
         }
         List<String> problems = new ArrayList<>();
         long start = System.nanoTime();
@@ -68,7 +68,7 @@ final class AutoDemo {
                 pace,
                 line -> progress.accept(
                         String.format(Locale.ROOT, "%6.1f s  %s", (System.nanoTime() - start) / 1e9, line)));
-        sellDuring(script, manager.stores(), problems);
+        sellWhileScriptRuns(script, manager.stores(), problems);
 
         // If the script was aborted, a node may still be down. Restart it, because every node is checked.
         for (int id : nodes.ids()) {
@@ -81,12 +81,12 @@ final class AutoDemo {
         }
         progress.accept("checking " + ledger.acknowledged().size() + " acknowledged sales on every node");
         // Wait for the next heartbeat, which tells the followers that the last entries are committed.
-        watch.await(seen -> copiesAreEqual(copies), pace.settling());
+        watch.await(seen -> areReplicasEqual(copies), pace.catchUpTimeout());
         Verdict verdict = Verdict.of(ledger, before, nodes.ids(), copies);
         return DemoReport.of(settings, start, script.kills, script.returns, watch.leads(), ledger, verdict, problems);
     }
 
-    private void sellDuring(KillScript script, List<Place> stores, List<String> problems)
+    private void sellWhileScriptRuns(KillScript script, List<Place> stores, List<String> problems)
             throws IOException, InterruptedException, SalesException {
         CountDownLatch stop = new CountDownLatch(1);
         List<Thread> threads = new ArrayList<>();
@@ -114,19 +114,20 @@ final class AutoDemo {
         }
     }
 
-    private boolean copiesAreEqual(NodeCopies copies) {
+    private boolean areReplicasEqual(NodeCopies copies) {
         try {
             for (String cpf : SampleUsers.SELLERS) {
-                NodeCopies.Totals first = copies.totals(nodes.principal(), cpf);
+                NodeCopies.Totals first = copies.fetchTotals(nodes.principal(), cpf);
                 for (int node : nodes.ids()) {
-                    if (!copies.totals(node, cpf).equals(first)) {
+                    if (!copies.fetchTotals(node, cpf).equals(first)) {
                         return false;
                     }
                 }
             }
             return true;
         } catch (IOException e) {
-            return false; // the verdict reports a node that does not answer
+            // A node that does not answer is reported later, by the final check.
+            return false;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return true;

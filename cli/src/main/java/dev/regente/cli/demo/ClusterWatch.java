@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/** Polls all running nodes for the coordinator while a caller waits, and keeps their answers. Not thread-safe. */
+/**
+ * Tracks which node is the coordinator by polling all running nodes, and keeps their latest answers. It polls only
+ * while a caller waits in {@link #await}. Not thread-safe.
+ */
 final class ClusterWatch {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
 
@@ -23,16 +26,16 @@ final class ClusterWatch {
      */
     private static final long PERIOD_MILLIS = 100;
 
-    /** The state that a node reported last; the leader is 0 if the node knows none. */
+    /** The state that a node reported last. {@code leader} is 0 if the node knows no leader. */
     record View(int leader, long term, boolean serving, long lastIndex, boolean mayVote) {}
 
     /** The first time that a node was seen to coordinate in a term. */
-    record Lead(long atNanos, int node, long term) {}
+    record ObservedLeader(long atNanos, int node, long term) {}
 
     private final Nodes nodes;
     private final SalesClient client;
     private final Map<Integer, View> views = new TreeMap<>();
-    private final List<Lead> leads = new ArrayList<>();
+    private final List<ObservedLeader> leads = new ArrayList<>();
 
     ClusterWatch(Nodes nodes) {
         this.nodes = nodes;
@@ -61,10 +64,11 @@ final class ClusterWatch {
             boolean serving = answer.path("serving").asBoolean();
             views.put(id, new View(leader, term, serving, lastIndex, !answer.hasNonNull("noVote")));
             if (leader == id && serving && leads.stream().noneMatch(lead -> lead.node() == id && lead.term() == term)) {
-                leads.add(new Lead(System.nanoTime(), id, term));
+                leads.add(new ObservedLeader(System.nanoTime(), id, term));
             }
         } catch (IOException e) {
-            return; // a node that does not answer has no view
+            // A node that does not answer is left out of the views.
+            return;
         }
     }
 
@@ -74,7 +78,7 @@ final class ClusterWatch {
     }
 
     /** Returns the node that reports that it coordinates and serves; if there are two, the one with the later term. */
-    OptionalInt coordinator() {
+    OptionalInt findCoordinator() {
         return views.entrySet().stream()
                 .filter(view -> view.getValue().leader() == view.getKey()
                         && view.getValue().serving())
@@ -84,31 +88,31 @@ final class ClusterWatch {
     }
 
     /** Returns all coordinators seen, in order. */
-    List<Lead> leads() {
+    List<ObservedLeader> leads() {
         return List.copyOf(leads);
     }
 
     /**
      * Returns whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader.
      */
-    boolean allMayVote() {
+    boolean mayAllVote() {
         return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);
     }
 
-    /** Returns whether all nodes answer, may vote and follow this leader, and it serves. */
-    boolean allFollow(int leader) {
-        return coordinator().equals(OptionalInt.of(leader))
-                && allMayVote()
+    /** Returns whether the given leader is serving requests, and all nodes answer, may vote and follow it. */
+    boolean doAllFollow(int leader) {
+        return findCoordinator().equals(OptionalInt.of(leader))
+                && mayAllVote()
                 && views.values().stream().allMatch(view -> view.leader() == leader);
     }
 
-    /** Returns whether all nodes follow this leader, it serves, and all logs have the same length. */
+    /** Returns whether {@link #doAllFollow} holds for the given leader and all nodes have logs of the same length. */
     boolean isInSyncWith(int leader) {
-        return allFollow(leader)
+        return doAllFollow(leader)
                 && views.values().stream().map(View::lastIndex).distinct().count() == 1;
     }
 
-    /** Polls until the condition holds; returns false if it does not within this time. */
+    /** Polls until the condition holds. Returns false if it does not hold within {@code limit}. */
     boolean await(Predicate<ClusterWatch> condition, Duration limit) throws InterruptedException {
         long end = System.nanoTime() + limit.toNanos();
         while (true) {
@@ -124,7 +128,7 @@ final class ClusterWatch {
         }
     }
 
-    /** Keeps polling for this time. */
+    /** Keeps polling for the given time. */
     void pollFor(Duration time) throws InterruptedException {
         await(watch -> false, time);
     }

@@ -16,7 +16,10 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
-/** Starts the servers and runs a demonstration. Leaves no processes, and files only after a failure. */
+/**
+ * Starts the servers and runs a demonstration. It stops all processes afterwards, and deletes their files unless the
+ * demonstration failed.
+ */
 public final class Demo {
     private static final int PASSED = 0;
     private static final int FAILED = 1;
@@ -31,7 +34,8 @@ public final class Demo {
     private final PrintWriter out;
     private volatile boolean shuttingDown;
 
-    /**
+    /** Creates a demonstration without starting any server.
+     *
      * @param firstPort the HTTP port of node 1, after which the others follow; empty for any free ports
      * @param serverOptions the options of each {@code regente server}
      */
@@ -44,16 +48,19 @@ public final class Demo {
         this.out = out;
     }
 
-    /** Runs the automatic demonstration; writes the report to the file, if any. Returns 0 only if all checks passed. */
+    /**
+     * Runs the automatic demonstration, and writes its report to {@code json} unless that is null. Returns 0 only if
+     * all checks passed.
+     */
     public int runAutomatic(Path json) throws IOException, InterruptedException {
-        return withServers(false, nodes -> {
+        return runWithServers(false, nodes -> {
             DemoReport report = new AutoDemo(settings, nodes, KillScript.Pace.USUAL, this::print).run();
-            return report(report, json, this::print);
+            return printAndWriteReport(report, json, this::print);
         });
     }
 
     /** Prints and writes the report; returns the exit status. */
-    static int report(DemoReport report, Path json, Consumer<String> print) throws IOException {
+    static int printAndWriteReport(DemoReport report, Path json, Consumer<String> print) throws IOException {
         print.accept(report.toText());
         if (json != null) {
             new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(json.toFile(), report);
@@ -63,13 +70,13 @@ public final class Demo {
 
     /** Runs the interactive demonstration. */
     public int runInteractive() throws IOException, InterruptedException {
-        return withServers(true, nodes -> {
+        return runWithServers(true, nodes -> {
             new InteractiveDemo(nodes, new SystemTerminal(out), new Texts(language)).run();
             return PASSED;
         });
     }
 
-    /** The demonstration to run; returns the exit status. */
+    /** A demonstration that runs on started nodes and returns the exit status. */
     private interface Demonstration {
         int run(Nodes nodes) throws IOException, InterruptedException, SalesException;
     }
@@ -79,11 +86,11 @@ public final class Demo {
      *
      * @param withControlServer whether to start a {@link DemoServer} for the cluster page
      */
-    private int withServers(boolean withControlServer, Demonstration demonstration)
+    private int runWithServers(boolean withControlServer, Demonstration demonstration)
             throws IOException, InterruptedException {
         List<Integer> ports;
         try {
-            ports = ServerNodes.ports(settings.nodes(), firstPort);
+            ports = ServerNodes.choosePorts(settings.nodes(), firstPort);
         } catch (IOException e) {
             print("failed: " + e.getMessage());
             return FAILED;
@@ -148,7 +155,8 @@ public final class Demo {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            return; // the JVM is already shutting down and runs the hook
+            // The JVM is already shutting down and is running the hook.
+            return;
         }
     }
 

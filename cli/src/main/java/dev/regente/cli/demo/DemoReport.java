@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 
 /**
  * The result of a demonstration: its events, and whether all checks passed. The components are the fields of the JSON
- * report; times are in milliseconds, null if unknown.
+ * report. Times are in milliseconds, and null if unknown. A gap is a period in which no client received an
+ * acknowledgement.
  *
  * @param held whether all checks passed
- * @param calmGapMillis the baseline for comparison: the median, over two-second periods without failures, of the
- *     longest gap between acknowledgements
+ * @param calmGapMillis the baseline for comparison: the longest gap in each two-second period without failures, as the
+ *     median over all such periods
  * @param coordinators all coordinators that were observed, in order
  * @param failures all reasons why the demonstration failed
  */
@@ -37,7 +38,8 @@ record DemoReport(
      * A killed coordinator.
      *
      * @param gapMillis how long clients received no acknowledgement
-     * @param changeMillis the time from its last acknowledgement to the first one of the next coordinator
+     * @param changeMillis the time from the killed coordinator's last acknowledgement to the first one of the next
+     *     coordinator
      */
     record Kill(double atMillis, int node, long pid, String role, Double gapMillis, Double changeMillis) {}
 
@@ -60,7 +62,7 @@ record DemoReport(
             long startNanos,
             List<KillScript.Kill> kills,
             List<KillScript.Return> returns,
-            List<ClusterWatch.Lead> leads,
+            List<ClusterWatch.ObservedLeader> leads,
             SaleLedger ledger,
             Verdict verdict,
             List<String> problems) {
@@ -72,15 +74,15 @@ record DemoReport(
         long[] events = Stream.of(
                         kills.stream().map(KillScript.Kill::atNanos),
                         returns.stream().map(KillScript.Return::atNanos),
-                        leads.stream().map(ClusterWatch.Lead::atNanos))
+                        leads.stream().map(ClusterWatch.ObservedLeader::atNanos))
                 .flatMap(Function.identity())
                 .mapToLong(Long::longValue)
                 .toArray();
         Sample latencies = new Sample();
         sold.forEach(sale -> latencies.add((sale.acknowledgedNanos() - sale.sentNanos()) / 1e6));
-        Sample calm = new Sample();
-        timing.baselineGaps(events).forEach(nanos -> calm.add(nanos / 1e6));
-        List<String> failures = failures(kills, returns, sold.isEmpty(), verdict, problems);
+        Sample baseline = new Sample();
+        timing.findBaselineGaps(events).forEach(nanos -> baseline.add(nanos / 1e6));
+        List<String> failures = listFailures(kills, returns, sold.isEmpty(), verdict, problems);
         return new DemoReport(
                 failures.isEmpty(),
                 settings.algorithm(),
@@ -88,24 +90,24 @@ record DemoReport(
                 settings.seconds(),
                 kills.stream()
                         .map(kill -> new Kill(
-                                roundedMillis(kill.atNanos() - startNanos),
+                                toRoundedMillis(kill.atNanos() - startNanos),
                                 kill.node(),
                                 kill.pid(),
                                 kill.principal() ? "principal" : "temporary",
-                                millis(timing.gapAfter(kill.atNanos())),
-                                millis(timing.changeNear(kill.atNanos()))))
+                                toMillisOrNull(timing.findOutageAfter(kill.atNanos())),
+                                toMillisOrNull(timing.findCoordinatorChangeNear(kill.atNanos()))))
                         .toList(),
                 returns.stream()
                         .map(back -> new Return(
-                                roundedMillis(back.atNanos() - startNanos),
+                                toRoundedMillis(back.atNanos() - startNanos),
                                 back.term(),
-                                millis(timing.gapAround(back.atNanos())),
-                                millis(timing.changeNear(back.atNanos()))))
+                                toMillisOrNull(timing.findOutageAround(back.atNanos())),
+                                toMillisOrNull(timing.findCoordinatorChangeNear(back.atNanos()))))
                         .toList(),
-                quantile(calm, 0.5),
+                roundedQuantile(baseline, 0.5),
                 leads.stream()
                         .map(lead -> new Lead(
-                                roundedMillis(Math.max(0, lead.atNanos() - startNanos)), lead.node(), lead.term()))
+                                toRoundedMillis(Math.max(0, lead.atNanos() - startNanos)), lead.node(), lead.term()))
                         .toList(),
                 new Sales(
                         sold.size()
@@ -121,14 +123,14 @@ record DemoReport(
                         ledger.unresolved().size()),
                 settings.clients() + 1,
                 new Latency(
-                        quantile(latencies, 0.5),
-                        quantile(latencies, 0.9),
-                        quantile(latencies, 0.99),
-                        quantile(latencies, 1)),
+                        roundedQuantile(latencies, 0.5),
+                        roundedQuantile(latencies, 0.9),
+                        roundedQuantile(latencies, 0.99),
+                        roundedQuantile(latencies, 1)),
                 failures);
     }
 
-    private static List<String> failures(
+    private static List<String> listFailures(
             List<KillScript.Kill> kills,
             List<KillScript.Return> returns,
             boolean noSale,
@@ -155,16 +157,19 @@ record DemoReport(
         return failures;
     }
 
-    private static double roundedMillis(long nanos) {
+    private static double toRoundedMillis(long nanos) {
         return Math.round(nanos / 1e5) / 10.0;
     }
 
-    /** Converts to milliseconds with two decimals; a negative time means none, and gives null. */
-    private static Double millis(long nanos) {
+    /**
+     * Converts nanoseconds to milliseconds with two decimals. Returns null for a negative value, which means that
+     * nothing was measured.
+     */
+    private static Double toMillisOrNull(long nanos) {
         return nanos < 0 ? null : Math.round(nanos / 1e4) / 100.0;
     }
 
-    private static Double quantile(Sample times, double part) {
+    private static Double roundedQuantile(Sample times, double part) {
         return times.size() == 0 ? null : Math.round(times.quantile(part) * 100) / 100.0;
     }
 
@@ -178,15 +183,15 @@ record DemoReport(
                 kill.node,
                 kill.pid,
                 kill.role.equals("principal") ? kill.role : "temporary coordinator",
-                gap(kill.gapMillis))));
+                formatOutage(kill.gapMillis))));
         lines.add("Returns of the principal:");
-        returns.forEach(back ->
-                lines.add(format("  %6.1f s  term %d  %s", back.atMillis / 1000, back.term, gap(back.gapMillis))));
-        lines.add("Median time without an acknowledgement: " + median(kills, Kill::gapMillis) + " at a kill, "
-                + median(returns, Return::gapMillis) + " at a return; in normal operation "
-                + median(List.of(this), DemoReport::calmGapMillis));
+        returns.forEach(back -> lines.add(
+                format("  %6.1f s  term %d  %s", back.atMillis / 1000, back.term, formatOutage(back.gapMillis))));
+        lines.add("Median time without an acknowledgement: " + formatMedian(kills, Kill::gapMillis) + " at a kill, "
+                + formatMedian(returns, Return::gapMillis) + " at a return; in normal operation "
+                + formatMedian(List.of(this), DemoReport::calmGapMillis));
         lines.add("Median time from the old coordinator's last sale to the new one's first: "
-                + median(kills, Kill::changeMillis) + " at a kill, " + median(returns, Return::changeMillis)
+                + formatMedian(kills, Kill::changeMillis) + " at a kill, " + formatMedian(returns, Return::changeMillis)
                 + " at a return");
         lines.add("Coordinators seen, by term:");
         coordinators.forEach(
@@ -205,13 +210,13 @@ record DemoReport(
         return String.join(System.lineSeparator(), lines);
     }
 
-    private static <T> String median(List<T> all, Function<T, Double> millis) {
+    private static <T> String formatMedian(List<T> all, Function<T, Double> millis) {
         Sample known = new Sample();
         all.stream().map(millis).filter(value -> value != null).forEach(known::add);
         return known.size() == 0 ? "none" : format("%.0f ms", known.quantile(0.5));
     }
 
-    private static String gap(Double millis) {
+    private static String formatOutage(Double millis) {
         return millis == null ? "service did not resume" : format("%.0f ms", millis);
     }
 

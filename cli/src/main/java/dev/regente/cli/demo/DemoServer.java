@@ -22,16 +22,12 @@ import org.slf4j.LoggerFactory;
  * Serves the demo controls of the cluster page, which the nodes cannot provide themselves: it reports lost sales,
  * replays elections, and kills and starts nodes.
  *
- * <pre>
- * GET  sales             the sale counts of the {@link SteadyClient}
- * POST sales?sells=true  starts or stops its sales
- * POST kill?node=3       kills a node with SIGKILL, which no process can do to itself
- * POST start?node=3      starts a killed node, even if no other node is running
- * GET  election?token=7  an election as a page of the viewer
- * GET  messages?token=7  the messages of that election
- * </pre>
+ * <pre> GET  sales             the sale counts of the {@link SteadyClient} POST sales?sells=true  starts or stops its
+ * sales POST kill?node=3       kills a node with SIGKILL, which no process can do to itself POST start?node=3
+ * starts a killed node, even if no other node is running GET  election?token=7  an election as a page of the viewer GET
+ * messages?token=7  the messages of that election </pre>
  *
- * <p>It listens on loopback only. Its path contains a random word, which the nodes pass to their own pages.
+ * <p>It listens on loopback only. Its base path contains a random secret, which the nodes pass on to their own pages.
  */
 final class DemoServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DemoServer.class);
@@ -94,10 +90,10 @@ final class DemoServer implements AutoCloseable {
         String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
         String path = exchange.getRequestURI().getPath().substring(basePath.length());
         switch (exchange.getRequestMethod() + " " + path) {
-            case "GET sales" -> sendFigures(exchange);
+            case "GET sales" -> sendStatistics(exchange);
             case "POST sales" -> {
                 client.setSelling(query.equals("sells=true"));
-                sendFigures(exchange);
+                sendStatistics(exchange);
             }
             case "POST kill", "POST start" -> killOrStart(exchange, path, query);
             case "GET election" -> sendElection(exchange, query, true);
@@ -106,8 +102,8 @@ final class DemoServer implements AutoCloseable {
         }
     }
 
-    private void sendFigures(HttpExchange exchange) throws IOException {
-        LiveServer.answer(exchange, 200, "application/json", JSON.writeValueAsString(client.figures()));
+    private void sendStatistics(HttpExchange exchange) throws IOException {
+        LiveServer.answer(exchange, 200, "application/json", JSON.writeValueAsString(client.statistics()));
     }
 
     private void killOrStart(HttpExchange exchange, String command, String query) throws IOException {
@@ -126,7 +122,9 @@ final class DemoServer implements AutoCloseable {
         LiveServer.answer(exchange, 202, "application/json", "{\"accepted\":true}");
     }
 
-    /** Sends the election with the token in the query, as a page or as messages. */
+    /**
+     * Sends the election whose token is given in the query, either as a viewer page or as a JSON list of its messages.
+     */
     private void sendElection(HttpExchange exchange, String query, boolean asPage) throws IOException {
         if (!query.matches("token=[0-9]{1,18}")) {
             sendText(exchange, 400, "expected the token of an election, as in token=7");
@@ -134,13 +132,14 @@ final class DemoServer implements AutoCloseable {
         }
         long token = Long.parseLong(query.substring("token=".length()));
         try {
-            Optional<String> page = asPage ? replay.page(token) : Optional.empty();
+            Optional<String> page = asPage ? replay.renderPage(token) : Optional.empty();
             if (page.isPresent()) {
                 LiveServer.answer(exchange, 200, "text/html", page.get());
             } else if (asPage) {
                 sendText(exchange, 404, "this election is not in the traces of the nodes; they may have been rotated");
             } else {
-                LiveServer.answer(exchange, 200, "application/json", JSON.writeValueAsString(replay.messages(token)));
+                LiveServer.answer(
+                        exchange, 200, "application/json", JSON.writeValueAsString(replay.listMessages(token)));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

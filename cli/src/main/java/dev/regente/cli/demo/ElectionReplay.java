@@ -23,22 +23,26 @@ record ElectionReplay(NodeTraces traces) {
     /** The maximum duration of an election to show. A longer one is cut off at the start. */
     private static final long CAMPAIGN_MILLIS = 1_000;
 
-    /** The delay after an election by which all nodes have written their traces. */
+    /** How long after an election all nodes can be expected to have written it to their traces. */
     private static final long WRITTEN_MILLIS = 150;
 
-    /** Messages that nodes send continuously. */
+    /** The types of the messages that nodes send periodically, which are not shown. */
     private static final Set<String> PERIODIC = Set.of("HEARTBEAT", "ACK", "GREETING");
 
     /**
      * A message of an election.
      *
-     * @param sent the send time; like {@code arrived}, in milliseconds after the first message
+     * @param sent the time at which the message was sent, in milliseconds after the first message; {@code arrived} uses
+     *     the same scale
      */
     record Message(int from, int to, String type, double sent, double arrived) {}
 
-    /** Returns the election that issued this token, as a page; empty if it is no longer in the traces. */
-    Optional<String> page(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.mergeAround(electedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
+    /**
+     * Renders the election that issued this token as an HTML page. Returns an empty result if that election is no
+     * longer in the traces.
+     */
+    Optional<String> renderPage(long token) throws IOException, InterruptedException {
+        Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
         if (trace.isEmpty()) {
             return Optional.empty();
         }
@@ -51,11 +55,11 @@ record ElectionReplay(NodeTraces traces) {
     }
 
     /**
-     * Returns the messages that elected the holder of this token, in the order of arrival and without heartbeats. They
-     * start when the first node lost its leader.
+     * Returns the messages that elected the holder of this token, in the order of arrival and without heartbeats. The
+     * list starts at the moment when the first node lost its leader.
      */
-    List<Message> messages(long token) throws IOException, InterruptedException {
-        Optional<TraceFile> trace = traces.mergeAround(electedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
+    List<Message> listMessages(long token) throws IOException, InterruptedException {
+        Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
         Map<Long, JsonNode> sendingEvents = new HashMap<>(); // never iterated: its order is undefined
         List<Message> found = new ArrayList<>();
         double leaderless = 0;
@@ -75,7 +79,7 @@ record ElectionReplay(NodeTraces traces) {
             }
             event.path("sent").forEach(sent -> sendingEvents.put(sent.path("id").asLong(), event));
             String notices = event.path("notices").toString();
-            if (notices.contains(electedNotice(token))) {
+            if (notices.contains(formatElectedNotice(token))) {
                 break;
             } else if (notices.contains("LeaderChanged[leader=null") && leaderless == 0) {
                 leaderless = at;
@@ -88,7 +92,7 @@ record ElectionReplay(NodeTraces traces) {
                 .toList();
     }
 
-    private static String electedNotice(long token) {
+    private static String formatElectedNotice(long token) {
         return "Elected[token=" + token + "]";
     }
 }

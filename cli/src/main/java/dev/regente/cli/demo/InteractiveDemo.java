@@ -38,28 +38,29 @@ final class InteractiveDemo {
     }
 
     /**
-     * Runs until the user quits or the input ends. Ctrl-C in any menu also ends it, because the servers get that signal
-     * too.
+     * Runs until the user quits or the input ends. Ctrl-C in any menu also ends the demonstration, because the servers
+     * get that signal too.
      */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         watch.await(
-                seen -> (seen.coordinator().isPresent() && seen.allMayVote()) || !nodes.areAllRunning(), START_TIMEOUT);
-        if (watch.coordinator().isEmpty()) {
-            throw new IOException(text("no-cluster", START_TIMEOUT.toSeconds()));
+                seen -> (seen.findCoordinator().isPresent() && seen.mayAllVote()) || !nodes.areAllRunning(),
+                START_TIMEOUT);
+        if (watch.findCoordinator().isEmpty()) {
+            throw new IOException(formatMessage("no-cluster", START_TIMEOUT.toSeconds()));
         }
         SampleUsers.logInManager(nodes, watch);
         terminal.show(describeCoordinator(watch));
         // Link to the node with the lowest id: it is the least likely to lead, and so to be killed.
-        terminal.show(text("pages", nodes.address(nodes.ids().get(0))));
+        terminal.show(formatMessage("pages", nodes.address(nodes.ids().get(0))));
         boolean stay = true;
         while (stay && !terminal.wasInterrupted()) {
-            terminal.show(text("menu"));
-            Optional<String> typed = terminal.ask(text("prompt"));
+            terminal.show(formatMessage("menu"));
+            Optional<String> typed = terminal.ask(formatMessage("prompt"));
             stay = typed.isPresent() && execute(typed.get().strip().toLowerCase(Locale.ROOT), watch);
         }
         if (terminal.wasInterrupted()) {
-            terminal.show(text("interrupted"));
+            terminal.show(formatMessage("interrupted"));
         }
     }
 
@@ -68,13 +69,13 @@ final class InteractiveDemo {
         switch (command) {
             case "seller" -> openMenu(SampleUsers.SELLERS.get(0));
             case "manager" -> openMenu(SampleUsers.MANAGER);
-            case "status" -> status();
-            case "kill" -> kill(watch);
-            case "restart" -> restart(watch);
+            case "status" -> showStatus();
+            case "kill" -> killCoordinator(watch);
+            case "restart" -> restartStoppedNodes(watch);
             case "quit" -> {
                 return false;
             }
-            default -> terminal.show(text("retry"));
+            default -> terminal.show(formatMessage("retry"));
         }
         return true;
     }
@@ -90,7 +91,7 @@ final class InteractiveDemo {
         }
     }
 
-    private void status() {
+    private void showStatus() {
         try {
             terminal.show(
                     new ReportView(texts).status(SampleUsers.newClient(nodes).status()));
@@ -99,54 +100,54 @@ final class InteractiveDemo {
         }
     }
 
-    private void kill(ClusterWatch watch) throws InterruptedException {
+    private void killCoordinator(ClusterWatch watch) throws InterruptedException {
         watch.pollFor(Duration.ZERO);
-        OptionalInt coordinator = watch.coordinator();
+        OptionalInt coordinator = watch.findCoordinator();
         if (coordinator.isEmpty()) {
-            terminal.show(text("no-coordinator"));
+            terminal.show(formatMessage("no-coordinator"));
             return;
         }
         int node = coordinator.getAsInt();
         long running = nodes.ids().stream().filter(nodes::isRunning).count();
-        terminal.show(text("killed", node, String.valueOf(nodes.pid(node))));
+        terminal.show(formatMessage("killed", node, String.valueOf(nodes.pid(node))));
         nodes.kill(node);
         if ((running - 1) * 2 <= nodes.ids().size()) {
-            terminal.show(text("no-majority"));
-        } else if (watch.await(seen -> seen.coordinator().isPresent(), ELECTION_TIMEOUT)) {
+            terminal.show(formatMessage("no-majority"));
+        } else if (watch.await(seen -> seen.findCoordinator().isPresent(), ELECTION_TIMEOUT)) {
             terminal.show(describeCoordinator(watch));
         } else {
-            terminal.show(text("no-coordinator"));
+            terminal.show(formatMessage("no-coordinator"));
         }
     }
 
-    private void restart(ClusterWatch watch) throws IOException, InterruptedException {
+    private void restartStoppedNodes(ClusterWatch watch) throws IOException, InterruptedException {
         List<Integer> stopped =
                 nodes.ids().stream().filter(id -> !nodes.isRunning(id)).toList();
         if (stopped.isEmpty()) {
-            terminal.show(text("all-running"));
+            terminal.show(formatMessage("all-running"));
             return;
         }
         for (int id : stopped) {
             nodes.start(id);
         }
         String names = stopped.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        terminal.show(text(stopped.contains(nodes.principal()) ? "restarted" : "restarted-follower", names));
+        terminal.show(formatMessage(stopped.contains(nodes.principal()) ? "restarted" : "restarted-follower", names));
         int principal = nodes.principal();
-        if (watch.await(seen -> seen.coordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
+        if (watch.await(seen -> seen.findCoordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
             terminal.show(describeCoordinator(watch));
         }
     }
 
     private String describeCoordinator(ClusterWatch watch) {
-        OptionalInt coordinator = watch.coordinator();
+        OptionalInt coordinator = watch.findCoordinator();
         if (coordinator.isEmpty()) {
-            return text("no-coordinator");
+            return formatMessage("no-coordinator");
         }
         int node = coordinator.getAsInt();
-        return text(node == nodes.principal() ? "principal" : "temporary", node);
+        return formatMessage(node == nodes.principal() ? "principal" : "temporary", node);
     }
 
-    private String text(String key, Object... values) {
+    private String formatMessage(String key, Object... values) {
         return new MessageFormat(bundle.getString(key), texts.locale()).format(values);
     }
 }

@@ -20,12 +20,12 @@ final class KillScript {
     /**
      * The timing of the script.
      *
-     * @param calm the time of normal operation before each round
-     * @param absence the time from a failover to the restart of the killed node
+     * @param normalOperation the time of normal operation before each round
+     * @param downtime the time from a failover to the restart of the killed node
      * @param round the maximum duration of a round; no round starts with less time left
-     * @param settling how long the nodes' data may differ after the last sale before the demo fails
+     * @param catchUpTimeout how long the nodes' data may differ after the last sale before the demo fails
      */
-    record Pace(Duration calm, Duration absence, Duration round, Duration settling) {
+    record Pace(Duration normalOperation, Duration downtime, Duration round, Duration catchUpTimeout) {
         static final Pace USUAL = new Pace(
                 Duration.ofMillis(1500), Duration.ofMillis(700), Duration.ofSeconds(10), Duration.ofSeconds(30));
     }
@@ -33,7 +33,7 @@ final class KillScript {
     /** A killed coordinator. */
     record Kill(long atNanos, int node, long pid, boolean principal) {}
 
-    /** A return of the principal as coordinator. */
+    /** An event in which the principal became the coordinator again. */
     record Return(long atNanos, long term) {}
 
     /** Thrown if an expected state is not reached in time. */
@@ -60,7 +60,9 @@ final class KillScript {
         this.principal = nodes.principal();
     }
 
-    /** Runs rounds while there is time, at least two. The principal coordinates at the end. */
+    /**
+     * Runs rounds until the given time is used up, but at least two. When it returns, the principal is the coordinator.
+     */
     void run(Duration time) throws StateNotReached, IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();
         for (int round = 0;
@@ -68,8 +70,8 @@ final class KillScript {
                 round++) {
             // If a node were still starting, the next kill would leave no majority, and the demo would measure that
             // outage instead of a failover.
-            awaitState("all nodes to follow the principal", seen -> seen.allFollow(principal));
-            watch.pollFor(pace.calm());
+            awaitState("all nodes to follow the principal", seen -> seen.doAllFollow(principal));
+            watch.pollFor(pace.normalOperation());
             runRound(round % 2 == 1);
         }
         watch.pollFor(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
@@ -77,24 +79,24 @@ final class KillScript {
 
     private void runRound(boolean killBoth) throws StateNotReached, IOException, InterruptedException {
         kill(principal);
-        awaitState("a temporary coordinator", seen -> seen.coordinator().isPresent());
-        int temporary = watch.coordinator().orElseThrow();
+        awaitState("a temporary coordinator", seen -> seen.findCoordinator().isPresent());
+        int temporary = watch.findCoordinator().orElseThrow();
         progress.accept("node " + temporary + " coordinates");
-        watch.pollFor(pace.absence());
+        watch.pollFor(pace.downtime());
         start(principal);
         if (killBoth) {
             awaitState(
                     "the restarted principal to rejoin the cluster",
                     seen -> seen.views().containsKey(principal)
                             && seen.views().get(principal).leader() != 0);
-            int coordinator = watch.coordinator().orElse(temporary);
+            int coordinator = watch.findCoordinator().orElse(temporary);
             kill(coordinator);
-            awaitState(
-                    "a coordinator after two kills", seen -> seen.coordinator().isPresent());
-            watch.pollFor(pace.absence());
+            awaitState("a coordinator after two kills", seen -> seen.findCoordinator()
+                    .isPresent());
+            watch.pollFor(pace.downtime());
             start(coordinator);
         }
-        awaitState("the principal's return", seen -> seen.coordinator().equals(OptionalInt.of(principal)));
+        awaitState("the principal's return", seen -> seen.findCoordinator().equals(OptionalInt.of(principal)));
         returns.add(new Return(System.nanoTime(), watch.views().get(principal).term()));
         progress.accept("node " + principal + ", the principal, coordinates again");
     }

@@ -16,7 +16,7 @@ class NodeCopies {
     private final SalesClient manager;
     private final Nodes nodes;
 
-    /** The sales of one seller on one node. */
+    /** The number and the total amount of one seller's sales on one node. */
     record Totals(long count, long cents) {
         Totals plus(long sale) {
             return new Totals(count + 1, cents + sale);
@@ -28,16 +28,18 @@ class NodeCopies {
         this.nodes = nodes;
     }
 
-    /** Returns the amount of a sale in cents; empty if the node does not have the sale. */
-    Optional<Long> cents(int node, UUID sale) throws IOException, InterruptedException {
+    /** Returns the amount of a sale in cents, or an empty result if the node does not have the sale. */
+    Optional<Long> fetchAmountInCents(int node, UUID sale) throws IOException, InterruptedException {
         Optional<JsonNode> copy = read(node, "/api/sales/" + sale + "?stale=true");
-        return copy.isEmpty() ? Optional.empty() : Optional.of(cents(copy.get().path("amount")));
+        return copy.isEmpty()
+                ? Optional.empty()
+                : Optional.of(parseCents(copy.get().path("amount")));
     }
 
-    Totals totals(int node, String cpf) throws IOException, InterruptedException {
+    Totals fetchTotals(int node, String cpf) throws IOException, InterruptedException {
         JsonNode report = read(node, "/api/reports/seller?stale=true&cpf=" + cpf)
                 .orElseThrow(() -> new IOException("the node does not know the seller " + cpf));
-        return new Totals(report.path("count").asLong(-1), cents(report.path("total")));
+        return new Totals(report.path("count").asLong(-1), parseCents(report.path("total")));
     }
 
     private Optional<JsonNode> read(int node, String path) throws IOException, InterruptedException {
@@ -48,7 +50,7 @@ class NodeCopies {
         }
     }
 
-    private static long cents(JsonNode amount) throws IOException {
+    private static long parseCents(JsonNode amount) throws IOException {
         try {
             return new BigDecimal(amount.asText()).movePointRight(2).longValueExact();
         } catch (ArithmeticException | NumberFormatException e) {

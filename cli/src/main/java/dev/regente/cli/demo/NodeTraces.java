@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * Reads the traces of all nodes of a demonstration. The nodes run on one machine, so their clocks agree. Only the
  * requested part is parsed as JSON, however long the traces are.
  *
- * @param traces the files of the nodes' option {@code --trace}
+ * @param traces the trace files, which the nodes were given with {@code --trace}
  */
 record NodeTraces(List<Path> traces) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -34,7 +34,7 @@ record NodeTraces(List<Path> traces) {
      */
     Optional<TraceFile> mergeAround(String text, long beforeMillis, long afterMillis)
             throws IOException, InterruptedException {
-        long moment = firstTime(text);
+        long moment = findFirstTime(text);
         if (moment < 0) {
             return Optional.empty();
         }
@@ -52,9 +52,10 @@ record NodeTraces(List<Path> traces) {
     }
 
     /**
-     * Returns the time of the first line with this text, in milliseconds of the wall clock; negative if there is none.
+     * Returns the wall-clock time in milliseconds of the first line that contains this text, or a negative value if
+     * there is none.
      */
-    private long firstTime(String text) throws IOException {
+    private long findFirstTime(String text) throws IOException {
         long[] found = {-1};
         for (Path trace : traces) {
             read(trace, (line, millis) -> {
@@ -67,8 +68,8 @@ record NodeTraces(List<Path> traces) {
     }
 
     /**
-     * Reads the trace of a node with its rotated files, the oldest first. Each line comes with its time on the wall
-     * clock.
+     * Reads the trace of a node with its rotated files, the oldest first. Passes each line to {@code reader}, together
+     * with its wall-clock time.
      */
     private static void read(Path trace, ObjLongConsumer<String> reader) throws IOException {
         List<Path> files = Stream.of(".2", ".1", "")
@@ -77,19 +78,20 @@ record NodeTraces(List<Path> traces) {
                 .toList();
         long began = 0;
         for (Path file : files) {
-            // not Files.newBufferedReader, which throws at an incomplete character: a kill may cut a line there
+            // Files.newBufferedReader would throw at an incomplete character, which a killed node may leave at the end
+            // of its trace.
             try (BufferedReader in =
                     new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
                 for (String line = in.readLine(); line != null; line = in.readLine()) {
-                    began = line.startsWith(HEAD) ? number(line, "\"wallMillis\":") : began;
-                    reader.accept(line, began + number(line, "\"at\":") / 1_000_000);
+                    began = line.startsWith(HEAD) ? parseNumberAfter(line, "\"wallMillis\":") : began;
+                    reader.accept(line, began + parseNumberAfter(line, "\"at\":") / 1_000_000);
                 }
             }
         }
     }
 
-    /** Parses the number after a name in a line; 0 if there is none. */
-    private static long number(String line, String name) {
+    /** Parses the number that follows the given key in a line. Returns 0 if there is none. */
+    private static long parseNumberAfter(String line, String name) {
         int from = line.indexOf(name) + name.length();
         int to = from;
         while (to < line.length() && Character.isDigit(line.charAt(to))) {
@@ -117,14 +119,16 @@ record NodeTraces(List<Path> traces) {
         @Override
         public void accept(String line, long wallMillis) {
             if (line.startsWith(HEAD)) {
-                if (!line.equals(head)) { // each file of a process begins with the same line
+                if (!line.equals(head)) {
+                    // A different header means that the node has restarted. All rotated files of one process begin with
+                    // the same header.
                     head = line;
                     role = "{}";
                     linesSinceState.clear();
                     current = null;
                 }
             } else if (wallMillis < fromMillis) {
-                remember(line);
+                rememberEarlierLine(line);
             } else if (wallMillis <= toMillis && ++events <= MAX_EVENTS) {
                 ObjectNode event = TraceFile.parse(line);
                 if (event != null && event.has("kind")) {
@@ -133,7 +137,7 @@ record NodeTraces(List<Path> traces) {
             }
         }
 
-        private void remember(String line) {
+        private void rememberEarlierLine(String line) {
             if (line.contains("\"state\":{")) {
                 linesSinceState.clear();
             }
@@ -157,10 +161,10 @@ record NodeTraces(List<Path> traces) {
             for (String line : linesSinceState) {
                 ObjectNode event = TraceFile.parse(line);
                 if (event != null) {
-                    apply(state, event);
+                    applyStateChange(state, event);
                 }
             }
-            apply(state, first);
+            applyStateChange(state, first);
             first.remove("change");
             if (!state.isEmpty()) {
                 first.set("state", state);
@@ -173,7 +177,7 @@ record NodeTraces(List<Path> traces) {
             }
         }
 
-        private static void apply(ObjectNode state, ObjectNode event) {
+        private static void applyStateChange(ObjectNode state, ObjectNode event) {
             if (event.get("state") instanceof ObjectNode whole) {
                 state.removeAll();
                 state.setAll(whole);

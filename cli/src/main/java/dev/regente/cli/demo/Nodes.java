@@ -4,7 +4,7 @@ import dev.regente.sales.client.model.NodeAddress;
 import java.io.IOException;
 import java.util.List;
 
-/** The servers of a demonstration. */
+/** The server processes of a demonstration, which can be started and killed by id. */
 interface Nodes {
     /** Returns all ids in ascending order. */
     List<Integer> ids();
@@ -14,7 +14,7 @@ interface Nodes {
 
     boolean isRunning(int id);
 
-    /** Returns the process id of the node, or of its last process. */
+    /** Returns the process id of the node, or of its most recent process if it is not running. */
     long pid(int id);
 
     /** Starts a stopped node with its existing data. */

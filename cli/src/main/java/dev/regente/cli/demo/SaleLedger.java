@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** Records the sales that clients sent and the answers, to check the cluster against them. Thread-safe. */
+/**
+ * Records the sales that clients sent and the answers that they received, so that the cluster's data can be checked
+ * against them. Thread-safe.
+ */
 final class SaleLedger {
     /**
      * An acknowledged sale.

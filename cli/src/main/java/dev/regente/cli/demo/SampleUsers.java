@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-/** The users of the sample data, with invented numbers and a public password. */
+/** The users of the sample data, with invented CPFs (Brazilian taxpayer numbers) and a public password. */
 final class SampleUsers {
     static final List<String> SELLERS = List.of("12345678901", "23456789012", "34567890123", "45678901234");
     static final String MANAGER = "56789012345";
@@ -18,7 +18,7 @@ final class SampleUsers {
 
     private SampleUsers() {}
 
-    /** Creates a client for all nodes that is not logged in. */
+    /** Creates a client that knows all nodes. The client is not logged in yet. */
     static SalesClient newClient(Nodes nodes) {
         NodeList all = new NodeList(nodes.ids().stream().map(nodes::address).toList());
         return new SalesClient(all, RetryPolicy.until(Duration.ofSeconds(20)), Locale.ENGLISH, false);
@@ -26,7 +26,7 @@ final class SampleUsers {
 
     /**
      * Logs in as the manager. The account may not exist yet, because the first coordinator adds the sample data after
-     * it starts to serve. There are few attempts, because servers reject a CPF after ten failed logins.
+     * it starts to serve. The number of attempts is kept low, because servers reject a CPF after ten failed logins.
      */
     static SalesClient logInManager(Nodes nodes, ClusterWatch watch) throws SalesException, InterruptedException {
         SalesClient client = newClient(nodes);

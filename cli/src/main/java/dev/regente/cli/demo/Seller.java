@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
  * A simulated seller who records sales at a fixed rate until stopped. If the outcome of a sale is unknown, the sale is
  * retried with the same id for up to a minute.
  *
- * @param client logged in as {@code cpf}
- * @param stop stops the client when it reaches zero
+ * @param client a client that is logged in as the seller {@code cpf}
+ * @param stop the latch that stops this seller when it reaches zero
  */
 record Seller(
         SalesClient client, String cpf, List<String> stores, Schedule schedule, SaleLedger ledger, CountDownLatch stop)
@@ -26,8 +26,8 @@ record Seller(
     private static final Duration RETRY_TIME = Duration.ofSeconds(60);
 
     /**
-     * When a seller records sales. After a failover, each seller returns to its own offset. Otherwise all would sell at
-     * the same moment, and the pauses between these bursts would look like outages.
+     * The times at which a seller records sales. After a failover, each seller returns to its own offset. Otherwise all
+     * would sell at the same moment, and the pauses between these bursts would look like outages.
      *
      * @param offset the delay before the first sale
      * @param pace the interval between the starts of two sales
@@ -36,7 +36,7 @@ record Seller(
         /**
          * Returns the time of the next sale after one that was due at {@code dueNanos}; skips those that were missed.
          */
-        long next(long dueNanos, long nowNanos) {
+        long nextDueTime(long dueNanos, long nowNanos) {
             long missed = Math.max(0, (nowNanos - dueNanos) / pace.toNanos());
             return dueNanos + (missed + 1) * pace.toNanos();
         }
@@ -48,7 +48,7 @@ record Seller(
             long next = System.nanoTime() + schedule.offset().toNanos();
             while (!stop.await(Math.max(0, next - System.nanoTime()), TimeUnit.NANOSECONDS)) {
                 sell();
-                next = schedule.next(next, System.nanoTime());
+                next = schedule.nextDueTime(next, System.nanoTime());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -66,7 +66,8 @@ record Seller(
             try {
                 Receipt receipt = client.sell(sale);
                 long answered = System.nanoTime();
-                String node = client.nodes().get(0).toString(); // the node that answered is first
+                // The client lists the node that answered last in first place.
+                String node = client.nodes().get(0).toString();
                 ledger.addAcknowledged(
                         new SaleLedger.Acknowledged(sale.id(), cpf, cents, sent, answered, receipt.repeated(), node));
                 return;

@@ -17,7 +17,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Nodes that are real server processes with the sample data, on this machine. */
+/** Runs the nodes of a demonstration as real server processes on this machine, with the sample data. */
 final class ServerNodes implements Nodes {
     /** The line that a server prints when a user of the cluster page wants to restart a killed node. */
     private static final Pattern RESTART = Pattern.compile("demo restart ([1-9])");
@@ -26,7 +26,8 @@ final class ServerNodes implements Nodes {
     private final ProcessCluster processes;
 
     /**
-     * Prepares the nodes without starting them. Data and logs go to the directory; see {@link #ports} for the ports.
+     * Prepares the nodes without starting them. Data and logs go to the directory; see {@link #choosePorts} for the
+     * ports.
      */
     ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
         servers = new SalesCluster(directory, ports.size() / 2, ports).arguments(id -> options);
@@ -37,7 +38,7 @@ final class ServerNodes implements Nodes {
      * Returns two free ports per node: first all HTTP ports, counting up from {@code first} if it is given, then all
      * election ports.
      */
-    static List<Integer> ports(int size, OptionalInt first) throws IOException {
+    static List<Integer> choosePorts(int size, OptionalInt first) throws IOException {
         Set<Integer> ports = new LinkedHashSet<>();
         for (int i = 0; first.isPresent() && i < size; i++) {
             int port = first.getAsInt() + i;
@@ -65,7 +66,8 @@ final class ServerNodes implements Nodes {
             try {
                 start(Integer.parseInt(request.group(1)));
             } catch (IOException e) {
-                return; // the demo is shutting down
+                // Starting fails only when the demo is shutting down.
+                return;
             }
         }
     }

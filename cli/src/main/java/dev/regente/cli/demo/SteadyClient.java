@@ -30,14 +30,14 @@ final class SteadyClient implements AutoCloseable {
     private static final int PAGE_SIZE = 500;
 
     /**
-     * The results so far.
+     * The statistics that the cluster page shows for this client.
      *
      * @param acknowledged the number of acknowledged sales
      * @param count the result of the last check; null before the first one
      * @param sells whether the client is selling now
      * @param waits how long the first answer of each new coordinator took, the oldest first
      */
-    record Figures(boolean sells, long acknowledged, Count count, List<Wait> waits) {}
+    record Statistics(boolean sells, long acknowledged, CheckResult count, List<FailoverWait> waits) {}
 
     /**
      * The result of comparing the coordinator's sales with the acknowledged ones.
@@ -46,19 +46,19 @@ final class SteadyClient implements AutoCloseable {
      * @param lost how many of them are missing
      * @param doubled how many sales the coordinator has beyond the acknowledged ones
      */
-    record Count(long atMillis, long of, long lost, long doubled) {}
+    record CheckResult(long atMillis, long of, long lost, long doubled) {}
 
-    /** The time of a request, and how long its answer took. */
-    record Wait(long atMillis, long millis) {}
+    /** The time at which a request was sent during a failover, and how long its answer took. */
+    record FailoverWait(long atMillis, long millis) {}
 
     private final Nodes nodes;
     private final Thread thread = Waits.daemon("steady-client", this::run);
-    private final Deque<Wait> waits = new ArrayDeque<>();
+    private final Deque<FailoverWait> waits = new ArrayDeque<>();
     private boolean selling;
     private long acknowledged;
-    private Count count;
+    private CheckResult count;
 
-    // this field and the next ones are used only by the thread of this client
+    // The following fields are used only by this client's own thread.
     private SalesClient seller;
     private SalesClient manager;
     private List<Place> stores = List.of();
@@ -79,11 +79,14 @@ final class SteadyClient implements AutoCloseable {
         notifyAll();
     }
 
-    synchronized Figures figures() {
-        return new Figures(selling, acknowledged, count, List.copyOf(waits));
+    synchronized Statistics statistics() {
+        return new Statistics(selling, acknowledged, count, List.copyOf(waits));
     }
 
-    /** Blocks while there is nothing to do; returns whether to sell. After the first sale, checks never stop. */
+    /**
+     * Blocks until selling is enabled for the first time, and returns whether it is enabled now. After the first sale
+     * it no longer blocks, so that the checks continue.
+     */
     private synchronized boolean awaitWork() throws InterruptedException {
         while (!selling && acknowledged == 0) {
             wait();
@@ -96,15 +99,16 @@ final class SteadyClient implements AutoCloseable {
             while (true) {
                 boolean sells = awaitWork();
                 long next = System.currentTimeMillis() + PERIOD_MILLIS;
-                step(sells);
+                sellAndVerify(sells);
                 TimeUnit.MILLISECONDS.sleep(next - System.currentTimeMillis());
             }
         } catch (InterruptedException e) {
-            return; // closed
+            // The client was closed.
+            return;
         }
     }
 
-    private void step(boolean sells) throws InterruptedException {
+    private void sellAndVerify(boolean sells) throws InterruptedException {
         try {
             if (seller == null) {
                 logIn();
@@ -120,7 +124,7 @@ final class SteadyClient implements AutoCloseable {
             } else if (e.kind() == SalesException.Kind.REFUSED && e.outcome() == Outcome.NOT_DONE) {
                 pending = null;
             }
-            // otherwise no coordinator is available: the same sale is sent again, with the same id
+            // In all other cases no coordinator is available, and the same sale is sent again with the same id.
         }
     }
 
@@ -150,14 +154,15 @@ final class SteadyClient implements AutoCloseable {
         }
         seller.sell(pending);
         long millis = (System.nanoTime() - sentNanos) / 1_000_000;
-        acknowledgedCents += cents(pending.amount());
+        acknowledgedCents += parseCents(pending.amount());
         pending = null;
-        String by = seller.nodes().get(0).toString(); // the node that answered is first
+        // The client lists the node that answered last in first place.
+        String by = seller.nodes().get(0).toString();
         boolean changed = !by.equals(answeredBy);
         synchronized (this) {
             acknowledged++;
             if (changed && !answeredBy.isEmpty()) {
-                waits.addLast(new Wait(System.currentTimeMillis() - millis, millis));
+                waits.addLast(new FailoverWait(System.currentTimeMillis() - millis, millis));
             }
             if (waits.size() > MAX_WAITS) {
                 waits.removeFirst();
@@ -170,24 +175,24 @@ final class SteadyClient implements AutoCloseable {
     private void verifyTotals() throws SalesException {
         JsonNode total = manager.report(new ReportQuery(ReportQuery.Kind.SELLER, CPF, null, null, null, null));
         long recordedCount = total.path("count").asLong();
-        long sum = cents(total.path("total").asText());
+        long sum = parseCents(total.path("total").asText());
         if (recordedCount != acknowledged || sum != acknowledgedCents) {
-            // adds the sales that a manager has voided: they are not lost
+            // Add the sales that a manager has voided, because they are missing from the report but are not lost.
             SalesQuery query = new SalesQuery(null, null, CPF, null, null, true, PAGE_SIZE, null);
             while (query != null) {
                 JsonNode page = manager.sales(query);
                 for (JsonNode sale : page.path("sales")) {
                     recordedCount++;
-                    sum += cents(sale.path("amount").asText());
+                    sum += parseCents(sale.path("amount").asText());
                 }
                 query = page.path("next").isTextual()
                         ? query.after(page.path("next").asText())
                         : null;
             }
         }
-        // the count is right and the sum is wrong: one sale is missing and another is doubled
+        // If the count is right but the sum is wrong, one sale is missing and another is duplicated.
         long swapped = recordedCount == acknowledged && sum != acknowledgedCents ? 1 : 0;
-        Count now = new Count(
+        CheckResult now = new CheckResult(
                 System.currentTimeMillis(),
                 acknowledged,
                 Math.max(swapped, acknowledged - recordedCount),
@@ -197,7 +202,7 @@ final class SteadyClient implements AutoCloseable {
         }
     }
 
-    private static long cents(String amount) {
+    private static long parseCents(String amount) {
         return new BigDecimal(amount).movePointRight(2).longValueExact();
     }
 

@@ -23,7 +23,7 @@ record Verdict(int lost, long doubled, List<String> faults) {
     private static final int MAX_FAULTS = 20;
 
     /**
-     * Checks every node against the ledger.
+     * Checks every node against the ledger of sales that the clients sent.
      *
      * @param before the totals of each seller before the first sale, equal on all nodes
      */
@@ -65,7 +65,7 @@ record Verdict(int lost, long doubled, List<String> faults) {
 
     private static boolean checkSale(int node, SaleLedger.Acknowledged sale, NodeCopies copies, List<String> faults)
             throws IOException, InterruptedException {
-        Optional<Long> cents = copies.cents(node, sale.id());
+        Optional<Long> cents = copies.fetchAmountInCents(node, sale.id());
         if (cents.isEmpty()) {
             faults.add("lost: node " + node + " does not have sale " + sale.id() + " of " + sale.cents() + " cents");
         } else if (cents.get() != sale.cents()) {
@@ -76,12 +76,13 @@ record Verdict(int lost, long doubled, List<String> faults) {
     }
 
     /**
-     * Returns the number of additional sales of a seller on a node. Missing sales are reported, but not counted here.
+     * Compares a seller's totals on a node with the expected ones, and adds any difference to {@code faults}. Returns
+     * the number of surplus sales; missing sales are not counted.
      */
     private static long checkTotals(
             int node, String cpf, NodeCopies.Totals want, NodeCopies copies, List<String> faults)
             throws IOException, InterruptedException {
-        NodeCopies.Totals have = copies.totals(node, cpf);
+        NodeCopies.Totals have = copies.fetchTotals(node, cpf);
         if (!have.equals(want)) {
             String word = have.count() > want.count() ? "doubled" : "wrong total";
             faults.add(word + ": node " + node + " counts " + have.count() + " sales of " + have.cents()

@@ -33,7 +33,7 @@ class AutoDemoIT {
             Path file = directory.resolve("report.json");
 
             assertThat(report.failures()).isEmpty();
-            assertThat(Demo.report(report, file, output::add)).isZero();
+            assertThat(Demo.printAndWriteReport(report, file, output::add)).isZero();
             JsonNode json = new ObjectMapper().readTree(file.toFile());
             assertThat(json.path("held").asBoolean()).isTrue();
             assertThat(json.path("kills")).hasSize(3);
@@ -54,7 +54,7 @@ class AutoDemoIT {
         try (FakeCluster cluster = new FakeCluster(true)) {
             DemoReport report = runDemo(cluster);
 
-            assertThat(Demo.report(report, null, output::add)).isEqualTo(1);
+            assertThat(Demo.printAndWriteReport(report, null, output::add)).isEqualTo(1);
             assertThat(report.sales().lost()).isEqualTo(1);
             assertThat(report.sales().doubled()).isEqualTo(1);
             assertThat(report.failures())

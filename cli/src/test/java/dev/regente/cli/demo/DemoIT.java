@@ -32,7 +32,7 @@ class DemoIT {
                     .contains("node 1 cannot use port " + port, "--port")
                     .hasLineCount(1);
         }
-        assertThat(ServerNodes.ports(1, OptionalInt.of(port)))
+        assertThat(ServerNodes.choosePorts(1, OptionalInt.of(port)))
                 .hasSize(2)
                 .startsWith(port)
                 .doesNotHaveDuplicates();

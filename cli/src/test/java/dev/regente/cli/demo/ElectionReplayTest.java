@@ -78,7 +78,7 @@ class ElectionReplayTest {
 
     @Test
     void messagesOfElectionAreInOrderAndWithoutHeartbeats() throws Exception {
-        assertThat(replay.messages(2))
+        assertThat(replay.listMessages(2))
                 .containsExactly(
                         new ElectionReplay.Message(2, 1, "VOTE", 0, 4),
                         new ElectionReplay.Message(1, 2, "GRANTED", 4, 10));
@@ -86,7 +86,8 @@ class ElectionReplayTest {
 
     @Test
     void pageHasEventsOfElectionAndStateBeforeIt() throws Exception {
-        assertThat(replay.page(2)).hasValueSatisfying(page -> assertThat(page).contains("sales: token 2"));
+        assertThat(replay.renderPage(2))
+                .hasValueSatisfying(page -> assertThat(page).contains("sales: token 2"));
 
         List<ObjectNode> events =
                 traces.mergeAround("Elected[token=2]", 100, 100).orElseThrow().events();
@@ -98,7 +99,7 @@ class ElectionReplayTest {
 
     @Test
     void untracedElectionHasNoPageAndNoMessages() throws Exception {
-        assertThat(replay.page(9)).isEmpty();
-        assertThat(replay.messages(9)).isEmpty();
+        assertThat(replay.renderPage(9)).isEmpty();
+        assertThat(replay.listMessages(9)).isEmpty();
     }
 }

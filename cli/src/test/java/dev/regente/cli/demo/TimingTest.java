@@ -13,7 +13,7 @@ class TimingTest {
     }
 
     private static long gapMillis(long atMillis, long... acknowledged) {
-        long nanos = timing(acknowledged).gapAfter(atMillis * 1_000_000);
+        long nanos = timing(acknowledged).findOutageAfter(atMillis * 1_000_000);
         return nanos < 0 ? nanos : nanos / 1_000_000;
     }
 
@@ -42,12 +42,13 @@ class TimingTest {
 
     @Test
     void gapMayBeginBeforeItIsObserved() {
-        assertThat(timing(90, 100, 340, 350, 360, 3000).gapAround(355_000_000L)).isEqualTo(-1);
-        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 1900, 5000, 5010).gapAround(2_345_000_000L))
+        assertThat(timing(90, 100, 340, 350, 360, 3000).findOutageAround(355_000_000L))
+                .isEqualTo(-1);
+        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 1900, 5000, 5010).findOutageAround(2_345_000_000L))
                 .isEqualTo(3_100_000_000L);
-        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 1370, 3400, 5000).gapAround(1_355_000_000L))
+        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 1370, 3400, 5000).findOutageAround(1_355_000_000L))
                 .isEqualTo(2_030_000_000L);
-        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 2360, 5000).gapAround(1_355_000_000L))
+        assertThat(timing(0, 1090, 1100, 1340, 1350, 1360, 2360, 5000).findOutageAround(1_355_000_000L))
                 .isEqualTo(1_090_000_000L);
     }
 
@@ -65,10 +66,10 @@ class TimingTest {
                 answer(1400, "b"),
                 answer(1410, "c"),
                 answer(5000, "a")));
-        assertThat(timing.changeNear(300_000_000L)).isEqualTo(30_000_000L);
-        assertThat(timing.changeNear(2_100_000_000L)).isEqualTo(3_590_000_000L);
-        assertThat(timing.changeNear(9_000_000_000L)).isEqualTo(-1);
-        assertThat(timing().changeNear(0)).isEqualTo(-1);
+        assertThat(timing.findCoordinatorChangeNear(300_000_000L)).isEqualTo(30_000_000L);
+        assertThat(timing.findCoordinatorChangeNear(2_100_000_000L)).isEqualTo(3_590_000_000L);
+        assertThat(timing.findCoordinatorChangeNear(9_000_000_000L)).isEqualTo(-1);
+        assertThat(timing().findCoordinatorChangeNear(0)).isEqualTo(-1);
     }
 
     @Test
@@ -78,19 +79,19 @@ class TimingTest {
             acknowledged[i] = i * 10L + (i >= 1_000 ? 200 : 0);
         }
         Timing timing = timing(acknowledged);
-        assertThat(timing.baselineGaps(new long[] {10_000_000_000L}))
+        assertThat(timing.findBaselineGaps(new long[] {10_000_000_000L}))
                 .hasSizeGreaterThan(4)
                 .containsOnly(10_000_000L);
-        assertThat(timing.baselineGaps(new long[0])).contains(210_000_000L);
-        assertThat(timing().baselineGaps(new long[0])).isEmpty();
+        assertThat(timing.findBaselineGaps(new long[0])).contains(210_000_000L);
+        assertThat(timing().findBaselineGaps(new long[0])).isEmpty();
     }
 
     @Test
     void clientKeepsItsRhythmDespiteSlowSales() {
         Seller.Schedule schedule = new Seller.Schedule(Duration.ofNanos(3), Duration.ofNanos(40));
-        assertThat(schedule.next(103, 110)).isEqualTo(143);
-        assertThat(schedule.next(103, 142)).isEqualTo(143);
-        assertThat(schedule.next(103, 143)).isEqualTo(183);
-        assertThat(schedule.next(103, 300)).isEqualTo(303);
+        assertThat(schedule.nextDueTime(103, 110)).isEqualTo(143);
+        assertThat(schedule.nextDueTime(103, 142)).isEqualTo(143);
+        assertThat(schedule.nextDueTime(103, 143)).isEqualTo(183);
+        assertThat(schedule.nextDueTime(103, 300)).isEqualTo(303);
     }
 }

@@ -30,7 +30,7 @@ class VerdictTest {
         }
 
         @Override
-        Optional<Long> cents(int node, UUID sale) throws IOException {
+        Optional<Long> fetchAmountInCents(int node, UUID sale) throws IOException {
             if (node == silentNode) {
                 throw new IOException("no answer");
             }
@@ -38,7 +38,7 @@ class VerdictTest {
         }
 
         @Override
-        Totals totals(int node, String cpf) {
+        Totals fetchTotals(int node, String cpf) {
             return totals.get(node);
         }
 

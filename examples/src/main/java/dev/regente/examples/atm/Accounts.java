@@ -20,7 +20,10 @@ record Accounts(Sql db, Clock clock) {
     private static final int MAX_ENTRIES = 50;
     private static final long MAX_ACCOUNTS = 100_000;
 
-    /** The kinds of operations, named as in the protocol. */
+    /**
+     * The kinds of operations, with their Portuguese protocol names: withdrawal, deposit, outgoing transfer, incoming
+     * transfer and password change.
+     */
     enum Kind {
         SAQUE,
         DEPOSITO,
@@ -31,7 +34,10 @@ record Accounts(Sql db, Clock clock) {
 
     record Account(String number, String name, String passwordHash, long cents) {}
 
-    /** A requested operation; {@code other} is the other account of a transfer, else empty. */
+    /**
+     * An operation that a customer has requested. {@code other} is the other account of a transfer, and is empty for
+     * all other operations.
+     */
     record Order(String account, String id, Kind kind, long cents, String other) {
         Order {
             Refusal.unless(id.matches("[\\w.-]{1,64}"), "400", "id.invalid");
@@ -41,13 +47,13 @@ record Accounts(Sql db, Clock clock) {
     /** A completed operation, with the balance after it. */
     record Entry(Kind kind, long cents, String other, long balance, String at) {}
 
-    /** Returns an account number; throws a {@link Refusal} if it is invalid. */
+    /** Returns the given account number if it is valid, and throws a {@link Refusal} otherwise. */
     static String validateNumber(String typed) {
         Refusal.unless(typed.matches("[0-9]{4,14}"), "400", "account.invalid");
         return typed;
     }
 
-    /** Returns the name of an owner; throws a {@link Refusal} if it is invalid. */
+    /** Returns the given account holder's name if it is valid, and throws a {@link Refusal} otherwise. */
     static String validateName(String typed) {
         Refusal.unless(typed.length() >= 2 && typed.length() <= 100, "400", "name.invalid");
         return typed;
@@ -65,23 +71,23 @@ record Accounts(Sql db, Clock clock) {
     }
 
     boolean isEmpty() {
-        return db.number("SELECT COUNT(*) FROM accounts") == 0;
+        return db.queryLong("SELECT COUNT(*) FROM accounts") == 0;
     }
 
     Optional<Account> find(String number) {
-        return db.first(
+        return db.queryFirst(
                 row -> new Account(row.getString(1), row.getString(2), row.getString(3), row.getLong(4)),
                 "SELECT matricula, name, password, cents FROM accounts WHERE matricula = ?",
                 number);
     }
 
-    long balance(String number) {
+    long readBalance(String number) {
         return find(number).map(Account::cents).orElse(0L);
     }
 
-    void open(Account account) {
+    void openAccount(Account account) {
         Refusal.unless(find(account.number()).isEmpty(), "409", "account.taken");
-        Refusal.unless(db.number("SELECT COUNT(*) FROM accounts") < MAX_ACCOUNTS, "507", "bank.full");
+        Refusal.unless(db.queryLong("SELECT COUNT(*) FROM accounts") < MAX_ACCOUNTS, "507", "bank.full");
         db.update(
                 "INSERT INTO accounts VALUES (?, ?, ?, ?)",
                 account.number(),
@@ -91,22 +97,22 @@ record Accounts(Sql db, Clock clock) {
     }
 
     /** Returns the latest entries, the newest first. */
-    List<Entry> statement(String number) {
-        return entries("cents > 0 ORDER BY number DESC LIMIT " + MAX_ENTRIES, number);
+    List<Entry> readStatement(String number) {
+        return queryEntries("cents > 0 ORDER BY number DESC LIMIT " + MAX_ENTRIES, number);
     }
 
     /** Returns the owner's last operation, if any; received transfers do not count. */
-    Optional<Entry> lastOperation(String number) {
-        return entries("cents > 0 AND kind <> 'RECEBIMENTO' ORDER BY number DESC LIMIT 1", number).stream()
+    Optional<Entry> findLastOperation(String number) {
+        return queryEntries("cents > 0 AND kind <> 'RECEBIMENTO' ORDER BY number DESC LIMIT 1", number).stream()
                 .findFirst();
     }
 
-    private List<Entry> entries(String condition, Object... values) {
+    private List<Entry> queryEntries(String condition, Object... values) {
         String columns = "SELECT kind, cents, other, balance, at FROM operations WHERE account = ? AND ";
-        return db.all(Accounts::entry, columns + condition, values);
+        return db.queryAll(Accounts::toEntry, columns + condition, values);
     }
 
-    private static Entry entry(ResultSet row) throws SQLException {
+    private static Entry toEntry(ResultSet row) throws SQLException {
         return new Entry(
                 Kind.valueOf(row.getString(1)), row.getLong(2), row.getString(3), row.getLong(4), row.getString(5));
     }
@@ -114,11 +120,11 @@ record Accounts(Sql db, Clock clock) {
     /**
      * Returns the result of an order that was already executed, or empty if the order is new.
      *
-     * @throws Refusal if its id belongs to another operation
+     * @throws Refusal if the order's id was already used for a different operation
      */
     Optional<Entry> findEarlierResult(Order order) {
         Optional<Entry> before =
-                entries("id = ?", order.account(), order.id()).stream().findFirst();
+                queryEntries("id = ?", order.account(), order.id()).stream().findFirst();
         before.ifPresent(entry -> Refusal.unless(
                 entry.kind() == order.kind()
                         && entry.cents() == order.cents()
@@ -150,12 +156,12 @@ record Accounts(Sql db, Clock clock) {
     }
 
     private Entry withdraw(Order order, long dailyLimitCents) {
-        long today = db.number(
+        long today = db.queryLong(
                 "SELECT COALESCE(SUM(cents), 0) FROM operations WHERE account = ? AND day = ? AND kind = 'SAQUE'",
                 order.account(),
                 LocalDate.now(clock).toString());
         boolean allowed = today + order.cents() <= dailyLimitCents;
-        Refusal.unless(allowed, "403", "limit", Money.display(dailyLimitCents - today));
+        Refusal.unless(allowed, "403", "limit", Money.formatForDisplay(dailyLimitCents - today));
         return post(order, -order.cents());
     }
 
@@ -164,7 +170,8 @@ record Accounts(Sql db, Clock clock) {
         Refusal.unless(!receiver.equals(order.account()), "400", "account.same");
         Refusal.unless(find(receiver).isPresent(), "404", "account.missing");
         Entry sent = post(order, -order.cents());
-        String id = order.account() + "/" + order.id(); // client ids cannot contain a slash, so this id is unique
+        // Ids from clients cannot contain a slash, so this id cannot collide with one of them.
+        String id = order.account() + "/" + order.id();
         post(new Entry(Kind.RECEBIMENTO, order.cents(), order.account(), 0, ""), receiver, id, order.cents());
         return sent;
     }
@@ -175,8 +182,8 @@ record Accounts(Sql db, Clock clock) {
 
     /** Changes a balance and records the entry. */
     private Entry post(Entry entry, String account, String id, long change) {
-        long before = balance(account);
-        Refusal.unless(before + change >= 0, "402", "balance.low", Money.display(before));
+        long before = readBalance(account);
+        Refusal.unless(before + change >= 0, "402", "balance.low", Money.formatForDisplay(before));
         db.update("UPDATE accounts SET cents = ? WHERE matricula = ?", before + change, account);
         String at = TIME.format(LocalDateTime.now(clock));
         db.update(

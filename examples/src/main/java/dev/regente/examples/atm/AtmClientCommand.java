@@ -8,7 +8,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
-/** {@code regente atm client}: the menus of a customer. The server checks all rules. */
+/**
+ * {@code regente atm client}: shows the cash machine's menus to a customer. All business rules are enforced by the
+ * server.
+ */
 @Command(
         name = "client",
         header = "Runs the cash machine in a terminal.",
@@ -23,12 +26,12 @@ public final class AtmClientCommand extends ClientCommand {
     @Override
     protected void runMenus() throws IOException {
         login();
-        new Menu(dialog.text("title"))
-                .item("1", () -> show(client.call("SALDO"), this::showBalance))
-                .item("2", () -> sendOperation("SAQUE"))
-                .item("3", () -> sendOperation("DEPOSITO"))
+        new Menu(dialog.format("title"))
+                .item("1", () -> handleReply(client.call("SALDO"), this::showBalance))
+                .item("2", () -> askAmountAndSend("SAQUE"))
+                .item("3", () -> askAmountAndSend("DEPOSITO"))
                 .exit("4")
-                .item("5", () -> show(client.call("EXTRATO"), this::showStatement))
+                .item("5", () -> handleReply(client.call("EXTRATO"), this::showStatement))
                 .item("6", this::transfer)
                 .item("7", this::changePassword)
                 .item("8", this::openAccount)
@@ -36,11 +39,11 @@ public final class AtmClientCommand extends ClientCommand {
         dialog.showMessage("bye");
     }
 
-    /** Asks for account and password until a login succeeds. */
+    /** Asks for an account number and a password until a login succeeds. */
     private void login() throws IOException {
         while (true) {
             String number = dialog.ask("ask.matricula");
-            if (number.equalsIgnoreCase(dialog.text("new"))) {
+            if (number.equalsIgnoreCase(dialog.format("new"))) {
                 openAccount();
                 continue;
             }
@@ -57,7 +60,7 @@ public final class AtmClientCommand extends ClientCommand {
     private void openAccount() throws IOException {
         String number = dialog.ask(Accounts::validateNumber, "ask.number.new");
         String name = dialog.ask(Accounts::validateName, "ask.name");
-        show(
+        handleReply(
                 client.call("ABRIR", number, name, dialog.askNewPassword()),
                 reply -> dialog.showMessage("account.opened", number));
     }
@@ -65,49 +68,51 @@ public final class AtmClientCommand extends ClientCommand {
     /** Shows the last operation, so that a customer who missed its reply does not repeat it. */
     private void showLastOperation(Line reply) {
         if (reply.isOk() && reply.size() > 1) {
-            dialog.showMessage("last." + reply.text(1), reply.text(2), Money.display(reply.text(3)), reply.text(4));
+            dialog.showMessage(
+                    "last." + reply.text(1), reply.text(2), Money.formatForDisplay(reply.text(3)), reply.text(4));
         }
     }
 
     private void showBalance(Line reply) {
-        dialog.showMessage("balance", Money.display(reply.text(1)));
+        dialog.showMessage("balance", Money.formatForDisplay(reply.text(1)));
     }
 
     private void showStatement(Line reply) {
         dialog.showMessage("statement");
         for (Line entry : reply.lines(1)) {
-            dialog.showMessage("statement.entry", entry.text(0), entry.text(1), Money.display(entry.text(2)));
+            dialog.showMessage("statement.entry", entry.text(0), entry.text(1), Money.formatForDisplay(entry.text(2)));
         }
     }
 
     private String askAmount() {
-        return dialog.ask(typed -> Money.text(Money.parseCents(typed)), "ask.amount");
+        return dialog.ask(typed -> Money.formatPlain(Money.parseCents(typed)), "ask.amount");
     }
 
-    private void sendOperation(String verb) throws IOException {
+    private void askAmountAndSend(String verb) throws IOException {
         String amount = askAmount();
-        send(Line.of(verb, UUID.randomUUID().toString(), amount), amount);
+        sendAndShowResult(Line.of(verb, UUID.randomUUID().toString(), amount), amount);
     }
 
     /** Shows the recipient's name and asks for confirmation, because a transfer cannot be undone. */
     private void transfer() throws IOException {
         String other = dialog.ask(Accounts::validateNumber, "ask.other");
         Line owner = client.call("CONTA", other);
-        if (!owner.isOk() && !owner.isError("400")) { // older servers do not support CONTA
-            show(owner, reply -> {});
+        if (!owner.isOk() && !owner.isError("400")) {
+            // Older servers do not support the CONTA request, and answer it with code 400.
+            handleReply(owner, reply -> {});
             return;
         }
         String amount = askAmount();
         String name = owner.isOk() ? owner.text(1) : "?";
-        if (dialog.confirm("transfer.check", Money.display(amount), name, other)) {
-            send(Line.of("TRANSFERENCIA", UUID.randomUUID().toString(), other, amount), amount);
+        if (dialog.confirm("transfer.check", Money.formatForDisplay(amount), name, other)) {
+            sendAndShowResult(Line.of("TRANSFERENCIA", UUID.randomUUID().toString(), other, amount), amount);
         }
     }
 
     /** Sends an operation with a new id. The id ensures that it is executed only once, even if the client retries. */
-    private void send(Line operation, String amount) throws IOException {
-        show(client.call(operation), reply -> {
-            dialog.showMessage("done." + operation.verb(), Money.display(amount));
+    private void sendAndShowResult(Line operation, String amount) throws IOException {
+        handleReply(client.call(operation), reply -> {
+            dialog.showMessage("done." + operation.verb(), Money.formatForDisplay(amount));
             showBalance(reply);
         });
     }
@@ -120,8 +125,11 @@ public final class AtmClientCommand extends ClientCommand {
         dialog.showResult(reply, "password.changed");
     }
 
-    /** Shows a reply or a refusal. If the session has ended, the same or another customer must log in. */
-    private void show(Line reply, Consumer<Line> view) throws IOException {
+    /**
+     * Passes a successful reply to {@code view}, or shows why the request was refused. If the session has ended, asks
+     * for a new login.
+     */
+    private void handleReply(Line reply, Consumer<Line> view) throws IOException {
         if (reply.isOk()) {
             view.accept(reply);
         } else if (reply.isError("401")) {

@@ -10,47 +10,49 @@ import java.io.IOException;
 import java.time.Duration;
 
 /**
- * Demonstrates fencing on real processes. The coordinator is paused after it has checked that it leads and before it writes.
- * Another node is elected with a new token. The old one resumes and writes, and the database refuses it.
+ * Demonstrates fencing on real processes. The coordinator is paused after it has checked that it leads and before it
+ * writes. Another node is elected with a new token. The old coordinator then resumes and tries to write, and the
+ * database rejects its outdated token.
  */
 final class AtmDemo {
     private static final String ACCOUNT = "20230001";
     private static final String PASSWORD = "123456";
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(60);
 
     private AtmDemo() {}
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
         LocalCluster cluster = lesson.cluster();
         lesson.showStep("demo.start");
-        int old = cluster.coordinator();
+        int old = cluster.awaitCoordinator();
         lesson.show("lesson.coordinator", old);
-        try (ClusterClient client = lesson.client();
+        try (ClusterClient client = lesson.createClient();
                 LineConnection paused = lesson.connect(old);
                 LineConnection control = lesson.connect(old)) {
             Line login = paused.call("LOGIN", ACCOUNT, PASSWORD);
             lesson.showStep("demo.pause", old);
-            boolean stops = ProcessCluster.canPause(); // where processes cannot be paused, the node's network is cut
-            control.call("CONGELAR", String.valueOf(PATIENCE.toMillis()), stops ? "" : "rede");
-            paused.send(Line.of("SAQUE", "saque-1", "100,00").bytes());
-            boolean looked = lesson.awaitLine(lesson.text("log.frozen"));
-            if (stops) {
+            // On systems that cannot pause a process, the node's network is cut instead.
+            boolean canPause = ProcessCluster.canPause();
+            control.call("CONGELAR", String.valueOf(MAX_PAUSE.toMillis()), canPause ? "" : "rede");
+            paused.send(Line.of("SAQUE", "saque-1", "100,00").toBytes());
+            boolean reachedPause = lesson.awaitLine(lesson.format("log.frozen"));
+            if (canPause) {
                 cluster.processes().pause(old);
                 lesson.show("demo.paused", old);
             }
             lesson.showStep("demo.election");
-            boolean elected = lesson.awaitLine("n[^" + old + "] " + lesson.text("log.elected", ""));
+            boolean elected = lesson.awaitLine("n[^" + old + "] " + lesson.format("log.elected", ""));
             client.login("LOGIN", ACCOUNT, PASSWORD);
             Line second = client.call("SAQUE", "saque-2", "950,00");
             lesson.showReply(second, second.isOk(), "demo.withdrawn");
             lesson.showStep("demo.resume", old);
-            if (stops) {
+            if (canPause) {
                 cluster.processes().resume(old);
                 lesson.show("demo.resumed", old);
             }
             control.call("CONGELAR", "0");
             Line late = paused.receive();
-            boolean refused = lesson.awaitLine(lesson.text("log.refused", ""));
+            boolean refused = lesson.awaitLine(lesson.format("log.refused", ""));
             lesson.showReply(late, refused && !late.isOk(), "demo.refused", old);
             lesson.showStep("demo.repeat");
             Line repeated = client.call("SAQUE", "saque-1", "100,00");
@@ -60,7 +62,7 @@ final class AtmDemo {
             lesson.showReply(balance, balance.isOk(), "demo.balance", balance.text(1, ""));
             lesson.showStep("lesson.checks");
             lesson.check("demo.check.login", login.isOk());
-            lesson.check("demo.check.paused", looked);
+            lesson.check("demo.check.paused", reachedPause);
             lesson.check("demo.check.served", elected && second.isOk());
             lesson.check("demo.check.refused", refused && !late.isOk());
             lesson.check("demo.check.repeated", isDeclined);

@@ -37,18 +37,21 @@ public final class AtmServerCommand extends ServerCommand {
         super("atm", PORT);
     }
 
-    /** Runs one node; {@code --nodes} starts one such process for each node. */
+    /**
+     * Runs a single node. With {@code --nodes}, the parent command starts one process with this main method for each
+     * node.
+     */
     public static void main(String[] args) {
         System.exit(CommandRunner.run(new AtmServerCommand(), args));
     }
 
     @Override
-    protected Service create(ClusterNode node) {
-        List<String> samples = demoData() ? SAMPLES : List.of();
-        return new AtmService(node, clock(), limit(), passwords(), samples);
+    protected Service createService(ClusterNode node) {
+        List<String> samples = usesDemoData() ? SAMPLES : List.of();
+        return new AtmService(node, clock(), parseDailyLimit(), createPasswords(), samples);
     }
 
-    private long limit() {
+    private long parseDailyLimit() {
         try {
             return Money.parseCents(dailyLimit);
         } catch (Refusal e) {

@@ -28,15 +28,18 @@ final class AtmService implements Service {
     private final long dailyLimitCents;
     private final Passwords passwords;
     private final List<String> sampleAccounts;
-    /** Computed in advance: hashing is slow on purpose, and {@link #prepareDatabase} runs in the election's callback. */
+    /**
+     * The hash of the sample accounts' password. It is computed in advance, because hashing is deliberately slow and
+     * {@link #prepareDatabase} runs in an election callback.
+     */
     private final String sampleHash;
 
     /**
      * Creates the service of a node.
      *
-     * @param clock the clock for entries; a day ends in its time zone
-     * @param dailyLimitCents the maximum to withdraw from one account in one day
-     * @param samples the numbers of the accounts that an empty bank gets, with R$ 1.000,00 each
+     * @param clock the clock that dates operations; its time zone determines when the daily limit resets
+     * @param dailyLimitCents the maximum amount that can be withdrawn from one account in one day
+     * @param samples the numbers of the sample accounts that are created in an empty bank, with R$ 1.000,00 each
      */
     AtmService(ClusterNode cluster, Clock clock, long dailyLimitCents, Passwords passwords, List<String> samples) {
         this.cluster = cluster;
@@ -53,7 +56,7 @@ final class AtmService implements Service {
         accounts.createTables();
         if (accounts.isEmpty()) {
             for (String number : sampleAccounts) {
-                accounts.open(new Accounts.Account(number, "Cliente " + number, sampleHash, SAMPLE_CENTS));
+                accounts.openAccount(new Accounts.Account(number, "Cliente " + number, sampleHash, SAMPLE_CENTS));
             }
         }
     }
@@ -81,16 +84,16 @@ final class AtmService implements Service {
         @Override
         public Line answer(Line request) {
             return switch (request.verb()) {
-                case "LOGIN" -> login(request.text(1), request.raw(2));
-                case "ABRIR" -> open(request.text(1), request.text(2), request.raw(3));
-                case "SALDO" -> Line.ok(Money.text(read(accounts -> accounts.balance(requireLogin()))));
+                case "LOGIN" -> login(request.text(1), request.rawText(2));
+                case "ABRIR" -> openAccount(request.text(1), request.text(2), request.rawText(3));
+                case "SALDO" -> Line.ok(Money.formatPlain(read(accounts -> accounts.readBalance(requireLogin()))));
                 case "SAQUE" -> execute(Accounts.Kind.SAQUE, request.text(1), request.text(2), "");
                 case "DEPOSITO" -> execute(Accounts.Kind.DEPOSITO, request.text(1), request.text(2), "");
                 case "TRANSFERENCIA" ->
                     execute(Accounts.Kind.TRANSFERENCIA, request.text(1), request.text(3), request.text(2));
-                case "CONTA" -> nameOf(request.text(1));
-                case "EXTRATO" -> statement();
-                case "ULTIMA" -> lastOperation();
+                case "CONTA" -> findOwnerName(request.text(1));
+                case "EXTRATO" -> listStatement();
+                case "ULTIMA" -> findLastOperation();
                 case "TROCAR" -> changePassword(request);
                 case "SAIR", "4" -> logout();
                 default -> throw new Refusal("400", "command.unknown", COMMANDS);
@@ -100,27 +103,28 @@ final class AtmService implements Service {
         private Line login(String number, String password) {
             account = null;
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
-            boolean correct = passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
-            cluster.log().write("LOGIN", number, cluster.log().text(correct ? "log.logged-in" : "log.failure"));
+            boolean correct = passwords.verify(number, password, known.map(Accounts.Account::passwordHash));
+            cluster.log().write("LOGIN", number, cluster.log().format(correct ? "log.logged-in" : "log.failure"));
             Refusal.unless(correct, "401", "login.wrong");
             account = number;
             return Line.ok("Logado", known.get().name());
         }
 
-        private Line open(String number, String name, String password) {
+        private Line openAccount(String number, String name, String password) {
             Accounts.validateNumber(number);
             Accounts.validateName(name);
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
-                    && passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
-            if (!repeated) { // a repeated request means that the first reply was lost
+                    && passwords.verify(number, password, known.map(Accounts.Account::passwordHash));
+            if (!repeated) {
+                // Skipped for a repeated request, which a client sends when the first reply was lost.
                 String hash = passwords.hash(password);
                 write(accounts -> {
-                    accounts.open(new Accounts.Account(number, name, hash, 0));
+                    accounts.openAccount(new Accounts.Account(number, name, hash, 0));
                     return number;
                 });
-                cluster.log().write("ABRIR", number, cluster.log().text("log.opened"));
+                cluster.log().write("ABRIR", number, cluster.log().format("log.opened"));
             }
             return Line.ok("Conta aberta");
         }
@@ -128,12 +132,12 @@ final class AtmService implements Service {
         private Line execute(Accounts.Kind kind, String id, String amount, String other) {
             Accounts.Order order = new Accounts.Order(requireLogin(), id, kind, Money.parseCents(amount), other);
             Accounts.Entry done = write(accounts -> accounts.execute(order, dailyLimitCents));
-            cluster.log().write(kind.name(), order.account(), "id " + id + " " + Money.display(done.cents()));
-            return Line.ok(Money.text(done.balance()), describe(done));
+            cluster.log().write(kind.name(), order.account(), "id " + id + " " + Money.formatForDisplay(done.cents()));
+            return Line.ok(Money.formatPlain(done.balance()), describe(done));
         }
 
         private static String describe(Accounts.Entry done) {
-            String amount = Money.display(done.cents());
+            String amount = Money.formatForDisplay(done.cents());
             return switch (done.kind()) {
                 case SAQUE -> "Saque de " + amount + " realizado";
                 case DEPOSITO -> "Depósito de " + amount + " realizado";
@@ -144,23 +148,24 @@ final class AtmService implements Service {
         }
 
         /** Returns the name of an account's owner, so that a customer can check it before a transfer. */
-        private Line nameOf(String number) {
+        private Line findOwnerName(String number) {
             requireLogin();
             return read(accounts -> accounts.find(number))
                     .map(found -> Line.ok(found.name()))
                     .orElseThrow(() -> new Refusal("404", "account.missing"));
         }
 
-        private Line statement() {
-            return Line.ok(read(accounts -> accounts.statement(requireLogin())).stream()
-                    .map(entry -> Line.of(entry.at(), describe(entry), Money.text(entry.balance())))
+        private Line listStatement() {
+            return Line.ok(read(accounts -> accounts.readStatement(requireLogin())).stream()
+                    .map(entry -> Line.of(entry.at(), describe(entry), Money.formatPlain(entry.balance())))
                     .toArray());
         }
 
         /** Returns the last operation, for a customer who may not have received the reply to it. */
-        private Line lastOperation() {
-            return read(accounts -> accounts.lastOperation(requireLogin()))
-                    .map(entry -> Line.ok(entry.kind().name(), entry.at(), Money.text(entry.cents()), entry.other()))
+        private Line findLastOperation() {
+            return read(accounts -> accounts.findLastOperation(requireLogin()))
+                    .map(entry ->
+                            Line.ok(entry.kind().name(), entry.at(), Money.formatPlain(entry.cents()), entry.other()))
                     .orElseGet(Line::ok);
         }
 
@@ -170,13 +175,15 @@ final class AtmService implements Service {
             Accounts.Order order = new Accounts.Order(number, id, Accounts.Kind.TROCAR, 0, "");
             boolean repeated =
                     read(accounts -> accounts.findEarlierResult(order)).isPresent();
-            if (!repeated) { // in a repeated request the old password is no longer valid
+            if (!repeated) {
+                // Skipped for a repeated request, because its old password is no longer valid.
                 Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
-                boolean correct = passwords.matches(number, request.raw(1), known.map(Accounts.Account::passwordHash));
+                boolean correct =
+                        passwords.verify(number, request.rawText(1), known.map(Accounts.Account::passwordHash));
                 Refusal.unless(correct, "401", "login.wrong");
-                String hash = passwords.hash(request.raw(2));
+                String hash = passwords.hash(request.rawText(2));
                 write(accounts -> accounts.changePassword(order, hash));
-                cluster.log().write("TROCAR", number, cluster.log().text("log.password"));
+                cluster.log().write("TROCAR", number, cluster.log().format("log.password"));
             }
             return Line.ok("Senha trocada");
         }

@@ -4,7 +4,7 @@ import dev.regente.examples.kit.Refusal;
 
 /** Parses and formats amounts of money. Amounts are whole cents, which avoids floating-point rounding. */
 public final class Money {
-    /** The largest amount of one operation is 99.999.999,99. */
+    /** The maximum number of digits, which limits one operation to 99.999.999,99. */
     private static final int MAX_DIGITS = 10;
 
     private Money() {}
@@ -12,8 +12,9 @@ public final class Money {
     /**
      * Parses a positive amount such as {@code 50}, {@code 50,5}, {@code R$ 50.00} or {@code 1.234,56}.
      *
-     * @return cents, 1 or more
-     * @throws Refusal for any other text: a sign, a space inside, or {@code 1.234}, which is ambiguous
+     * @return the amount in cents, which is at least 1
+     * @throws Refusal for any other text, such as an amount with a sign or an inner space, or the ambiguous {@code
+     *     1.234}
      */
     public static long parseCents(String text) {
         String typed = text.strip().replaceFirst("^[Rr]\\$[\\s\\u00a0\\u202f]*", "");
@@ -31,19 +32,19 @@ public final class Money {
         return Long.parseLong(digits);
     }
 
-    /** Formats an amount for programs: {@code 1234,50}. */
-    public static String text(long cents) {
+    /** Formats an amount as it is sent in the protocol, such as {@code 1234,50}. */
+    public static String formatPlain(long cents) {
         return (cents < 0 ? "-" : "") + Math.abs(cents) / 100 + "," + (Math.abs(cents) % 100 < 10 ? "0" : "")
                 + Math.abs(cents) % 100;
     }
 
     /** Formats an amount for people: {@code R$ 1.234,50}. */
-    public static String display(long cents) {
-        return "R$ " + display(text(cents));
+    public static String formatForDisplay(long cents) {
+        return "R$ " + formatForDisplay(formatPlain(cents));
     }
 
     /** Inserts thousands separators: {@code 1234,50} becomes {@code 1.234,50}. */
-    static String display(String text) {
+    static String formatForDisplay(String text) {
         return text.replaceAll("(?<=[0-9])(?=([0-9]{3})+,)", ".");
     }
 }

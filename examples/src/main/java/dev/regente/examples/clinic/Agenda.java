@@ -15,9 +15,10 @@ import java.util.stream.IntStream;
 /**
  * Implements the clinic's booking rules within one transaction, which a {@link Refusal} rolls back.
  *
- * <p>Each specialist has a fixed number of places per day. A patient may have one future booking per specialist, or one
- * entry in the waiting list of a full day. A booking that a stranger made with the same CPF (Brazilian taxpayer number)
- * does not count against a patient who has a password. {@link BookingAccess} decides what the user may see and change.
+ * <p>Each specialist has a fixed number of places (appointment times) per day. A patient may have one future booking
+ * per specialist, or one entry in the waiting list of a full day. A booking that a stranger made with the same CPF
+ * (Brazilian taxpayer number) does not count against a patient who has a password. {@link BookingAccess} decides what
+ * the user may see and change.
  */
 final class Agenda {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -46,7 +47,7 @@ final class Agenda {
      */
     List<Booking> find(String cpf, String specialty) {
         access.requireCredentials(cpf);
-        return data.ofPatient(cpf, specialty, today).stream()
+        return data.findByPatient(cpf, specialty, today).stream()
                 .filter(access::canAccess)
                 .map(this::withPosition)
                 .sorted(Comparator.comparing(Booking::isWaiting)) // a stable sort: the next day stays first
@@ -54,24 +55,24 @@ final class Agenda {
     }
 
     /** Returns the first day with a free place. */
-    LocalDate firstFreeDay(Specialty specialty) {
+    LocalDate findFirstFreeDay(Specialty specialty) {
         LocalDate day = specialty.nextDay(today);
-        while (countFree(specialty.name(), day) <= 0 && day.isBefore(today.plusDays(DAYS_AHEAD))) {
+        while (countFreePlaces(specialty.name(), day) <= 0 && day.isBefore(today.plusDays(DAYS_AHEAD))) {
             day = day.plusWeeks(1);
         }
         return day;
     }
 
-    int countFree(String specialty, LocalDate day) {
-        return (int) freePlaces(specialty, day).count();
+    int countFreePlaces(String specialty, LocalDate day) {
+        return (int) findFreePlaces(specialty, day).count();
     }
 
     /** Returns the numbers of the free places of a day, without those whose time has passed. */
-    private IntStream freePlaces(String specialty, LocalDate day) {
+    private IntStream findFreePlaces(String specialty, LocalDate day) {
         if (data.isClosed(day)) {
             return IntStream.empty();
         }
-        List<Integer> taken = data.ofDay(specialty, day).stream()
+        List<Integer> taken = data.findByDay(specialty, day).stream()
                 .filter(each -> !each.isWaiting())
                 .map(Booking::place)
                 .toList();
@@ -81,57 +82,68 @@ final class Agenda {
                 .limit(Math.max(0, rules.capacity() - taken.size()));
     }
 
-    /** Books the first free place of the day. If there is none, a patient who may wait gets a place in the waiting list. */
+    /**
+     * Books the first free place of the day. If the day is full and {@code mayWait} is true, adds the patient to the
+     * day's waiting list instead.
+     */
     Booking book(Booking request, boolean mayWait) {
-        for (Booking each : data.ofPatient(request.cpf(), request.specialty(), today)) {
+        for (Booking each : data.findByPatient(request.cpf(), request.specialty(), today)) {
             boolean waitsAlready = each.isWaiting() && mayWait && each.day().equals(request.day());
             if (each.isRepeatOf(request) || (waitsAlready && access.canAccess(each))) {
-                return each; // the first reply was lost
+                // The client has repeated its request because the first reply was lost.
+                return each;
             }
         }
-        // The id must be new, or the code of the other booking would also give access to this one.
-        Refusal.unless(data.code(request.cpf(), request.id()).isEmpty(), "409", "id.taken", request.id());
+        // The request id must be new. Otherwise the access code of the earlier booking with that id would also give
+        // access to this booking.
+        Refusal.unless(data.findCode(request.cpf(), request.id()).isEmpty(), "409", "id.taken", request.id());
         Booking made = assignPlace(request, mayWait);
-        access.register(made);
+        access.markUnlinkedIfNoPassword(made);
         return made;
     }
 
-    /** Stores a booking that is new, or was moved. */
+    /** Assigns a place or a waiting list position to a new or moved booking, and stores the booking. */
     private Booking assignPlace(Booking request, boolean mayWait) {
         boolean inTime = !request.day().isBefore(today) && !request.day().isAfter(today.plusDays(DAYS_AHEAD));
         Refusal.unless(inTime, "400", "date.range", DAYS_AHEAD);
-        Refusal.unless(!data.isClosed(request.day()), "400", "date.closed", Specialty.format(request.day()));
-        List<Booking> existing = data.ofPatient(request.cpf(), request.specialty(), today);
-        OptionalInt place = freePlaces(request.specialty(), request.day()).findFirst();
-        // Booking removes the patient's waiting list entries on other days, so the user must have access to them.
+        Refusal.unless(!data.isClosed(request.day()), "400", "date.closed", Specialty.formatDate(request.day()));
+        List<Booking> existing = data.findByPatient(request.cpf(), request.specialty(), today);
+        OptionalInt place = findFreePlaces(request.specialty(), request.day()).findFirst();
+        // A new booking removes the patient's waiting list entries on other days, so the user must have access to those
+        // entries.
         boolean isFirst = existing.stream()
                 .allMatch(each -> access.canAccess(each) ? each.isWaiting() : access.mayIgnore(each, request.day()));
         boolean reportsFullDay = place.isEmpty() && rules.vacancyFirst() && !mayWait;
         Refusal.unless(isFirst || reportsFullDay, "ERRO-111");
-        int waiting = position(request.movedTo(request.day(), Integer.MAX_VALUE));
+        int waiting = findWaitingPosition(request.movedTo(request.day(), Integer.MAX_VALUE));
         Refusal.unless(place.isPresent() || (mayWait && waiting < MAX_WAITING), "ERRO-110");
         existing.stream().filter(access::canAccess).forEach(data::remove);
-        Booking made = request.movedTo(request.day(), place.orElse(Booking.WAITING + data.nextNumber()));
+        Booking made = request.movedTo(request.day(), place.orElse(Booking.WAITING + data.findNextHistoryNumber()));
         data.store(made);
         addToHistory(made, made.isWaiting() ? "pôs na lista de espera " : "marcou ");
         return made;
     }
 
-    /** Returns the position in the waiting list, from 1. */
-    int position(Booking waiting) {
-        return (int) data.ofDay(waiting.specialty(), waiting.day()).stream()
+    /** Returns the position of an entry in its waiting list, starting at 1. */
+    int findWaitingPosition(Booking waiting) {
+        return (int) data.findByDay(waiting.specialty(), waiting.day()).stream()
                 .filter(each -> each.isWaiting() && each.place() <= waiting.place())
                 .count();
     }
 
     private Booking withPosition(Booking booking) {
-        return booking.isWaiting() ? booking.movedTo(booking.day(), Booking.WAITING + position(booking)) : booking;
+        return booking.isWaiting()
+                ? booking.movedTo(booking.day(), Booking.WAITING + findWaitingPosition(booking))
+                : booking;
     }
 
-    /** Cancels the next booking or, without one, leaves a waiting list. A repeat with the same id cancels nothing more. */
+    /**
+     * Cancels the patient's next booking, or a waiting list entry if there is no booking. Repeating the request with
+     * the same id returns the same result and cancels nothing more.
+     */
     Booking cancel(String cpf, String specialty, String id) {
         access.requireCredentials(cpf);
-        Optional<Booking> before = data.cancelled(cpf, id);
+        Optional<Booking> before = data.findCancelled(cpf, id);
         if (before.isPresent()) {
             return before.get();
         }
@@ -140,14 +152,18 @@ final class Agenda {
         return cancelled;
     }
 
-    /** Cancels a booking and gives its place to the waiting list. Only {@link Rules#shiftTimes} changes the times of others. */
+    /**
+     * Cancels a booking and gives its place to the first patient on the waiting list. Other bookings move to earlier
+     * times only if {@link Rules#shiftTimes} is set.
+     */
     private Booking cancelBooking(String cpf, String specialty) {
         Booking cancelled = find(cpf, specialty).stream().findFirst().orElseThrow(() -> new Refusal("ERRO-113"));
         data.remove(cancelled);
         addToHistory(cancelled, cancelled.isWaiting() ? "tirou da lista de espera " : "desmarcou ");
-        for (Booking each : data.ofDay(cancelled.specialty(), cancelled.day())) {
-            OptionalInt place = freePlaces(each.specialty(), each.day()).findFirst();
-            boolean sooner = place.orElse(each.place()) < each.place(); // the time of the freed place may have passed
+        for (Booking each : data.findByDay(cancelled.specialty(), cancelled.day())) {
+            OptionalInt place = findFreePlaces(each.specialty(), each.day()).findFirst();
+            // The freed place may be unusable because its time has already passed.
+            boolean sooner = place.orElse(each.place()) < each.place();
             boolean shifts = rules.shiftTimes() && each.place() > cancelled.place();
             if (sooner && (each.isWaiting() || shifts)) {
                 Booking moved = each.movedTo(each.day(), place.getAsInt());
@@ -167,7 +183,8 @@ final class Agenda {
         LocalDate day = specialty.parseDate(date, today);
         for (Booking each : find(cpf, specialty.name())) {
             if (each.day().equals(day) && !each.isWaiting()) {
-                return each; // a repeat
+                // The booking is already on that day, so the request is a repeat.
+                return each;
             }
         }
         Booking before = cancelBooking(cpf, specialty.name());
@@ -188,20 +205,21 @@ final class Agenda {
 
     void setPassword(String cpf, Optional<String> before, String hash) {
         access.setPassword(cpf, before, hash);
-        data.addToHistory(new ClinicDatabase.Entry(timestamp(), cpf, "definiu a senha", false, access.actor(cpf), ""));
+        data.addToHistory(
+                new ClinicDatabase.Entry(formatNow(), cpf, "definiu a senha", false, access.describeActor(cpf), ""));
     }
 
     /** Returns the notices for a patient: changes that others made, and reminders of upcoming bookings. */
-    List<String> notices(String cpf) {
+    List<String> listNotices(String cpf) {
         List<String> notices = new ArrayList<>();
-        for (ClinicDatabase.Entry each : data.notices(cpf)) {
+        for (ClinicDatabase.Entry each : data.findNotices(cpf)) {
             if (access.canAccess(cpf, each.id())) {
                 notices.add((each.actor().equals(BookingAccess.STAFF) ? "a recepção " : "") + each.what());
             }
         }
         for (Booking each : find(cpf, "")) {
             if (!each.isWaiting() && !each.day().isAfter(today.plusDays(REMINDER_DAYS))) {
-                notices.add("lembrete: " + each.label());
+                notices.add("lembrete: " + each.formatLabel());
             }
         }
         return notices;
@@ -210,48 +228,49 @@ final class Agenda {
     // --- for the staff
 
     /** Returns the bookings and the waiting lists of a day, or of all future days if {@code date} is empty. */
-    List<List<String>> list(String date) {
+    List<List<String>> listBookings(String date) {
         access.requireStaff();
         LocalDate from = date.isEmpty() ? today : TypedDate.parse(date, today);
-        return data.between(from, date.isEmpty() ? today.plusDays(DAYS_AHEAD) : from).stream()
+        return data.findBetween(from, date.isEmpty() ? today.plusDays(DAYS_AHEAD) : from).stream()
                 .map(each -> withPosition(each).toElements())
                 .toList();
     }
 
     /** Returns the latest changes: when, for which patient, what, and by whom. */
-    List<List<String>> audit() {
+    List<List<String>> listAuditLog() {
         access.requireStaff();
-        return data.history().stream()
+        return data.queryHistory().stream()
                 .map(each -> List.of(each.at(), each.cpf(), each.what(), each.actor()))
                 .toList();
     }
 
     /**
-     * Closes a day, such as a holiday, for new bookings, or opens it again. Tells the patients who have a booking on a closed day.
+     * Closes a day, such as a holiday, for new bookings, or opens it again. Patients who have a booking on a closed day
+     * receive a notice.
      *
-     * @return the number of these patients
+     * @return the number of bookings whose patients were notified
      */
     int setClosed(String date, boolean closed) {
         access.requireStaff();
         LocalDate day = TypedDate.parse(date, today);
         data.setClosed(day, closed);
-        List<Booking> affected = closed ? data.between(day, day) : List.of();
+        List<Booking> affected = closed ? data.findBetween(day, day) : List.of();
         affected.forEach(each -> addToHistory(each, "fecha nesse dia; remarque "));
         return affected.size();
     }
 
     /** Records this user's action in the history. Actions of the staff are also shown to the patient as notices. */
     private void addToHistory(Booking booking, String what) {
-        String actor = access.actor(booking.cpf());
+        String actor = access.describeActor(booking.cpf());
         addToHistory(booking, what, actor.equals(BookingAccess.STAFF), actor);
     }
 
     private void addToHistory(Booking booking, String what, boolean notice, String actor) {
-        String text = what + booking.label();
-        data.addToHistory(new ClinicDatabase.Entry(timestamp(), booking.cpf(), text, notice, actor, booking.id()));
+        String text = what + booking.formatLabel();
+        data.addToHistory(new ClinicDatabase.Entry(formatNow(), booking.cpf(), text, notice, actor, booking.id()));
     }
 
-    private String timestamp() {
+    private String formatNow() {
         return TIMESTAMP.format(now);
     }
 }

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A booking of a patient with a specialist.
+ * A patient's appointment with a specialist, or an entry in a waiting list. Patients are identified by their CPF, the
+ * Brazilian taxpayer number.
  *
  * @param place the index of the time slot in the day, from 0; values from {@link #WAITING} up are entries in the day's
  *     waiting list
- * @param id the id of the client's request, which identifies repeats
+ * @param id the id of the client's request, by which the server recognizes a repeated request
  */
 record Booking(String cpf, String name, String specialty, LocalDate day, int place, String id) {
     static final int WAITING = 1000;
@@ -24,7 +25,10 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
         return typed.toUpperCase(Locale.ROOT);
     }
 
-    /** Returns the digits of a CPF, which may be typed with dots and hyphen; throws a {@link Refusal} if there are not eleven. */
+    /**
+     * Returns the digits of a CPF, which may be typed with dots and hyphen; throws a {@link Refusal} unless there are
+     * exactly eleven digits.
+     */
     static String validateCpf(String typed) {
         String digits = typed.replaceAll("[.\\-\\s]", "");
         Refusal.unless(digits.matches("[0-9]{11}"), "400", "cpf.invalid");
@@ -51,15 +55,18 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
         return FIRST.plusMinutes((long) MINUTES * place);
     }
 
-    /** Returns the elements for a reply. In a waiting list, the position replaces the time. */
+    /**
+     * Returns the fields that represent this booking in a reply. For a waiting list entry, its position replaces the
+     * time.
+     */
     List<String> toElements() {
         String verb = isWaiting() ? "ESPERA" : "AGEND";
         String when = isWaiting() ? String.valueOf(place - WAITING) : time();
-        return List.of(verb, cpf, name, specialty, Specialty.format(day), Specialty.dayName(day), when);
+        return List.of(verb, cpf, name, specialty, Specialty.formatDate(day), Specialty.dayName(day), when);
     }
 
-    /** Returns a text for people, without the patient's name. */
-    String label() {
-        return specialty + " " + Specialty.format(day) + (isWaiting() ? "" : " " + time());
+    /** Returns a short description for notices and the audit log. It does not contain the patient's name. */
+    String formatLabel() {
+        return specialty + " " + Specialty.formatDate(day) + (isWaiting() ? "" : " " + time());
     }
 }

@@ -32,7 +32,7 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     boolean canAccess(String cpf, String id) {
         return open
                 || credentials.staff()
-                || data.code(cpf, id)
+                || data.findCode(cpf, id)
                         .filter(code -> hasPresentedCode(cpf, code))
                         .isPresent()
                 || (hasPassword(cpf) && (data.isVerified(cpf) || !data.isUnlinked(cpf, id)));
@@ -42,9 +42,9 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
         return credentials.codes().contains(cpf + code);
     }
 
-    /** Whether the user has logged in with the password that this CPF has now. */
+    /** Returns whether the user has logged in with the password that this CPF has now. */
     boolean hasPassword(String cpf) {
-        return data.passwordHash(cpf).equals(Optional.of(credentials.hashOf(cpf)));
+        return data.findPasswordHash(cpf).equals(Optional.of(credentials.hashOf(cpf)));
     }
 
     /**
@@ -52,12 +52,14 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
      * a stranger may have.
      */
     String getOrIssueCode(Booking booking) {
-        return data.code(booking.cpf(), booking.id())
+        return data.findCode(booking.cpf(), booking.id())
                 .filter(code -> hasPresentedCode(booking.cpf(), code))
                 .orElseGet(() -> {
                     data.transferToPatient(booking);
                     if (credentials.staff()) {
-                        data.markUnlinked(booking); // the password may be that of a stranger
+                        // The CPF's password may have been set by a stranger, so it must not give access to this
+                        // booking.
+                        data.markUnlinked(booking);
                     }
                     return data.getOrCreateCode(booking);
                 });
@@ -76,17 +78,17 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
         boolean any = open
                 || credentials.staff()
                 || hasPassword(cpf)
-                || data.codes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code));
+                || data.findCodes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code));
         Refusal.unless(any, "401", "not-logged-in");
     }
 
-    /** Throws a refusal if this is not the staff. */
+    /** Throws a {@link Refusal} unless the user is logged in as staff. */
     void requireStaff() {
         Refusal.unless(credentials.staff(), "401", "staff-only");
     }
 
     /** Marks a new booking as unlinked from the CPF's password, if it was made without that password. */
-    void register(Booking made) {
+    void markUnlinkedIfNoPassword(Booking made) {
         if (!hasPassword(made.cpf())) {
             data.markUnlinked(made);
         }
@@ -106,16 +108,16 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
      * Sets a patient's password, and links it to the bookings whose codes this connection has presented. If the staff
      * sets it, it is linked to all bookings of the CPF, and their old codes are revoked.
      *
-     * @param before the hash that was valid when the user typed the old password, if there was one
+     * @param before the hash of the old password that the user entered, or empty if the CPF had no password
      */
     void setPassword(String cpf, Optional<String> before, String hash) {
-        // another connection may have set one meanwhile
-        Refusal.unless(credentials.staff() || data.passwordHash(cpf).equals(before), "401", "password.exists");
+        // Another connection may have set a password in the meantime.
+        Refusal.unless(credentials.staff() || data.findPasswordHash(cpf).equals(before), "401", "password.exists");
         requireCredentials(cpf);
         if (credentials.staff()) {
             data.markVerified(cpf);
         }
-        for (String code : data.codes(cpf)) {
+        for (String code : data.findCodes(cpf)) {
             if (hasPresentedCode(cpf, code)) {
                 data.linkToPassword(cpf, code);
             }
@@ -124,12 +126,12 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /** Describes how the user authenticated for this CPF, for the audit log. */
-    String actor(String cpf) {
+    String describeActor(String cpf) {
         return credentials.staff()
                 ? STAFF
                 : hasPassword(cpf)
                         ? "paciente, com senha"
-                        : data.codes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code))
+                        : data.findCodes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code))
                                 ? "paciente, com código"
                                 : "alguém, só com o CPF";
     }

@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 
-/** {@code regente clinic client}: the menus of a patient and of the staff. The server checks all rules. */
+/**
+ * {@code regente clinic client}: shows the clinic's menus to patients and staff. All business rules are enforced by the
+ * server.
+ */
 @Command(name = "client", description = "Runs the clinic's appointment client in a terminal.")
 public final class ClinicClientCommand extends ClientCommand {
     /** The number of elements of a booking in a reply. */
@@ -26,7 +29,7 @@ public final class ClinicClientCommand extends ClientCommand {
 
     @Override
     protected void runMenus() throws IOException {
-        new Menu(dialog.text("title"))
+        new Menu(dialog.format("title"))
                 .item("1", () -> runAndLogOut(this::book))
                 .item("2", () -> runAndLogOut(() -> showBookings(logIn())))
                 .item("3", () -> runAndLogOut(() -> cancel(logIn())))
@@ -36,7 +39,7 @@ public final class ClinicClientCommand extends ClientCommand {
                 .run(dialog);
     }
 
-    /** Ends the session after an action: the next user of this terminal may be another patient. */
+    /** Runs an action and then logs out, because the next user of this terminal may be another patient. */
     private void runAndLogOut(Menu.Action action) throws IOException {
         try {
             action.run();
@@ -51,13 +54,13 @@ public final class ClinicClientCommand extends ClientCommand {
     private void book() throws IOException {
         Line list = client.call("LISTA");
         if (!list.isOk()) {
-            show(list);
+            showReply(list);
             return;
         }
         List<Line> all = list.lines(1);
         for (int i = 0; i < all.size(); i++) {
             Line each = all.get(i);
-            dialog.showMessage("specialty", i + 1, withAccent(each.text(0)), each.text(1), each.text(2));
+            dialog.showMessage("specialty", i + 1, addAccent(each.text(0)), each.text(1), each.text(2));
         }
         Line chosen = all.get(dialog.askNumber(all.size(), "ask.specialty") - 1);
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
@@ -71,15 +74,17 @@ public final class ClinicClientCommand extends ClientCommand {
             day = date.isEmpty() ? chosen.text(2) : date;
             request = Line.of("AGEND", cpf, name, chosen.text(0), day, chosen.text(1), id);
             reply = client.call(request);
-            show(reply);
-        } while (reply.isError("400")); // only the date can be wrong
+            showReply(reply);
+            // All other fields were validated above, so code 400 means that the date is invalid.
+        } while (reply.isError("400"));
         if (reply.verb().equals("ERRO-110") && dialog.confirm("ask.wait")) {
             request = Line.of("ESPERA", cpf, name, chosen.text(0), day, chosen.text(1), id);
             reply = client.call(request);
             if (reply.verb().equals("OK")) {
                 dialog.showMessage("waiting", reply.text(2));
             } else {
-                show(reply); // a place has become free meanwhile
+                // A place has become free in the meantime.
+                showReply(reply);
             }
         }
         if (reply.isOk()) {
@@ -105,13 +110,19 @@ public final class ClinicClientCommand extends ClientCommand {
         }
     }
 
-    /** Sends a request that only the connection that booked may send. On a new connection, repeats the booking first. */
+    /**
+     * Sends a request that is allowed only on the connection that made the booking. If that connection was lost,
+     * repeats the booking on the new connection first.
+     */
     private Line callAfterBooking(Line booking, Line request) throws IOException {
         Line reply = client.call(request);
         return reply.isError("401") && client.call(booking).isOk() ? client.call(request) : reply;
     }
 
-    /** Asks for a CPF, and for a password or code unless the staff or the clinic needs none. Returns the CPF. */
+    /**
+     * Asks for a CPF (Brazilian taxpayer number), and then for a password or booking code if the server requires one.
+     * Returns the CPF.
+     */
     private String logIn() throws IOException {
         String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
         while (client.call("BUSCA", cpf).isError("401")) {
@@ -126,12 +137,12 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return false;
         }
-        reply.texts(1).forEach(notice -> dialog.show("* " + withAccent(notice)));
+        reply.texts(1).forEach(notice -> dialog.show("* " + addAccent(notice)));
         return true;
     }
 
     private void showBookings(String cpf) throws IOException {
-        show(client.call("BUSCA", cpf));
+        showReply(client.call("BUSCA", cpf));
     }
 
     private void cancel(String cpf) throws IOException {
@@ -139,9 +150,9 @@ public final class ClinicClientCommand extends ClientCommand {
         Line cancelled =
                 client.call("CANCEL", cpf, booking.text(3), UUID.randomUUID().toString());
         if (cancelled.isOk() && cancelled.text(1).equals("ESPERA")) {
-            dialog.showMessage("left", withAccent(cancelled.text(4)), cancelled.text(5));
+            dialog.showMessage("left", addAccent(cancelled.text(4)), cancelled.text(5));
         } else {
-            show(cancelled);
+            showReply(cancelled);
         }
     }
 
@@ -150,17 +161,17 @@ public final class ClinicClientCommand extends ClientCommand {
         Line moved;
         do {
             moved = client.call("REMARCAR", cpf, booking.text(3), dialog.ask("ask.date.new"));
-            show(moved);
+            showReply(moved);
         } while (moved.isError("400"));
     }
 
     /** Shows a patient's bookings, and returns the one whose number the user types. */
     private Line chooseBooking(String cpf, String question) throws IOException {
         Line found = client.call("BUSCA", cpf);
-        show(found);
-        List<Line> all = bookings(found);
+        showReply(found);
+        List<Line> all = parseBookings(found);
         if (all.isEmpty()) {
-            throw new Dialog.Back();
+            throw new Dialog.Cancelled();
         }
         return all.get(dialog.askNumber(all.size(), question) - 1);
     }
@@ -170,7 +181,7 @@ public final class ClinicClientCommand extends ClientCommand {
     private void runStaffMenu() throws IOException {
         staff = logIn("equipe", "ask.password.staff");
         if (staff) {
-            new Menu(dialog.text("title.staff"))
+            new Menu(dialog.format("title.staff"))
                     .item("staff.1", this::showAgenda)
                     .item("staff.2", this::book)
                     .item("staff.3", () -> cancel(logIn()))
@@ -195,7 +206,7 @@ public final class ClinicClientCommand extends ClientCommand {
         }
         String heading = "";
         for (Line each : all.lines(1)) {
-            String next = dialog.text("agenda.day", each.text(4), each.text(5), withAccent(each.text(3)));
+            String next = dialog.format("agenda.day", each.text(4), each.text(5), addAccent(each.text(3)));
             if (!next.equals(heading)) {
                 dialog.show(next);
             }
@@ -224,13 +235,13 @@ public final class ClinicClientCommand extends ClientCommand {
 
     private void showChanges() throws IOException {
         for (Line each : client.call("AUDITORIA").lines(1)) {
-            dialog.showMessage("change", each.text(0), each.text(1), withAccent(each.text(2)), each.text(3, ""));
+            dialog.showMessage("change", each.text(0), each.text(1), addAccent(each.text(2)), each.text(3, ""));
         }
     }
 
     // --- output
 
-    private static List<Line> bookings(Line reply) {
+    private static List<Line> parseBookings(Line reply) {
         List<Line> all = new ArrayList<>();
         for (int i = 1; reply.isOk() && i + BOOKING_SIZE <= reply.size(); i += BOOKING_SIZE) {
             all.add(reply.slice(i, i + BOOKING_SIZE));
@@ -239,16 +250,16 @@ public final class ClinicClientCommand extends ClientCommand {
     }
 
     /** Shows the message for the reply code, the bookings, and the age of the data if the reply has it. */
-    private void show(Line reply) {
+    private void showReply(Line reply) {
         dialog.showRefusal(reply);
-        List<Line> all = bookings(reply);
+        List<Line> all = parseBookings(reply);
         for (int i = 0; i < all.size(); i++) {
             Line booking = all.get(i);
             dialog.showMessage(
                     "booking." + booking.verb(),
                     i + 1,
                     booking.text(2),
-                    withAccent(booking.text(3)),
+                    addAccent(booking.text(3)),
                     booking.text(4),
                     booking.text(5),
                     booking.text(6));
@@ -259,7 +270,7 @@ public final class ClinicClientCommand extends ClientCommand {
     }
 
     /** Adds the accent of CLÍNICO GERAL, which requests and stored bookings leave out. */
-    private static String withAccent(String text) {
+    private static String addAccent(String text) {
         return text.replace("CLINICO GERAL", "CLÍNICO GERAL");
     }
 }

@@ -9,15 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. */
+/**
+ * Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. Patients are
+ * identified by their CPF, the Brazilian taxpayer number.
+ */
 record ClinicDatabase(Sql db) {
-    private static final String CODE_LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // omits look-alikes such as 0 and O
+    // The alphabet of booking codes omits characters that are easily confused, such as 0 and O.
+    private static final String CODE_LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789";
     private static final int CODE_LENGTH = 6;
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_NOTICES = 20;
     /**
-     * The booking id of old history entries whose booking is unknown. They are never shown as notices, because the
-     * password may belong to someone else.
+     * The booking id of old history entries whose booking is unknown. Such entries are never shown as notices, because
+     * the CPF's password may have been set by someone other than the patient.
      */
     private static final String UNKNOWN = "?";
 
@@ -34,11 +38,11 @@ record ClinicDatabase(Sql db) {
                 "history (number BIGINT PRIMARY KEY, at VARCHAR(20) NOT NULL, cpf VARCHAR(11) NOT NULL,"
                         + " what VARCHAR(300) NOT NULL, notice INTEGER NOT NULL)",
                 "codes (cpf VARCHAR(11), id VARCHAR(64), code VARCHAR(8) NOT NULL, PRIMARY KEY (cpf, id))",
-                // bookings that were made without the password of their CPF
+                // The table "apart" lists the bookings that were made without the password of their CPF.
                 "apart (cpf VARCHAR(11), id VARCHAR(64), PRIMARY KEY (cpf, id))",
-                // patients whose password was set by the reception
+                // The table "checked" lists the patients whose password was set by the reception.
                 "checked (cpf VARCHAR(11) PRIMARY KEY)",
-                // who caused an entry of the history, and the id of the booking
+                // The table "causes" records who caused each history entry, and which booking it concerns.
                 "causes (number BIGINT PRIMARY KEY, actor VARCHAR(40) NOT NULL, id VARCHAR(64) NOT NULL)",
                 "closed_days (day VARCHAR(10) PRIMARY KEY)")) {
             db.update("CREATE TABLE IF NOT EXISTS " + table);
@@ -51,36 +55,39 @@ record ClinicDatabase(Sql db) {
                 + UNKNOWN + "' END FROM history WHERE number NOT IN (SELECT number FROM causes)");
     }
 
-    /** Whether a coordinator has created the tables, including the newest one. */
+    /** Returns whether a coordinator has created the tables, including the newest one. */
     boolean hasTables() {
         return db.hasTable("closed_days");
     }
 
-    /** Returns the bookings of a day, and then the places in its waiting list. */
-    List<Booking> ofDay(String specialty, LocalDate day) {
-        return bookings("specialty = ? AND day = ?", specialty, day.toString());
+    /** Returns the bookings of a day, followed by the entries of its waiting list. */
+    List<Booking> findByDay(String specialty, LocalDate day) {
+        return queryBookings("specialty = ? AND day = ?", specialty, day.toString());
     }
 
-    /** Returns the bookings with one specialist, or with all if {@code specialty} is empty. */
-    List<Booking> ofPatient(String cpf, String specialty, LocalDate from) {
-        return bookings("cpf = ? AND day >= ? AND ? IN (specialty, '')", cpf, from.toString(), specialty);
+    /**
+     * Returns a patient's bookings from the given day on, with one specialist or, if {@code specialty} is empty, with
+     * all.
+     */
+    List<Booking> findByPatient(String cpf, String specialty, LocalDate from) {
+        return queryBookings("cpf = ? AND day >= ? AND ? IN (specialty, '')", cpf, from.toString(), specialty);
     }
 
-    List<Booking> between(LocalDate from, LocalDate to) {
-        return bookings("day >= ? AND day <= ?", from.toString(), to.toString());
+    List<Booking> findBetween(LocalDate from, LocalDate to) {
+        return queryBookings("day >= ? AND day <= ?", from.toString(), to.toString());
     }
 
-    private List<Booking> bookings(String condition, Object... values) {
+    private List<Booking> queryBookings(String condition, Object... values) {
         String columns = "SELECT cpf, name, specialty, day, place, id FROM bookings WHERE ";
-        return db.all(ClinicDatabase::booking, columns + condition + " ORDER BY day, specialty, place", values);
+        return db.queryAll(ClinicDatabase::toBooking, columns + condition + " ORDER BY day, specialty, place", values);
     }
 
-    private static Booking booking(ResultSet row) throws SQLException {
+    private static Booking toBooking(ResultSet row) throws SQLException {
         LocalDate day = LocalDate.parse(row.getString(4));
         return new Booking(row.getString(1), row.getString(2), row.getString(3), day, row.getInt(5), row.getString(6));
     }
 
-    /** Stores a booking. It replaces one of the same patient with this specialist on this day. */
+    /** Stores a booking, replacing any booking of the same patient with the same specialist on the same day. */
     void store(Booking booking) {
         remove(booking);
         Object[] row = {
@@ -92,7 +99,7 @@ record ClinicDatabase(Sql db) {
 
     /** Returns the code of a booking, and creates one if it has none. */
     String getOrCreateCode(Booking booking) {
-        return code(booking.cpf(), booking.id()).orElseGet(() -> {
+        return findCode(booking.cpf(), booking.id()).orElseGet(() -> {
             String code = RANDOM.ints(CODE_LENGTH, 0, CODE_LETTERS.length())
                     .mapToObj(i -> CODE_LETTERS.substring(i, i + 1))
                     .collect(Collectors.joining());
@@ -101,13 +108,13 @@ record ClinicDatabase(Sql db) {
         });
     }
 
-    Optional<String> code(String cpf, String id) {
-        return db.text("SELECT code FROM codes WHERE cpf = ? AND id = ?", cpf, id);
+    Optional<String> findCode(String cpf, String id) {
+        return db.queryText("SELECT code FROM codes WHERE cpf = ? AND id = ?", cpf, id);
     }
 
-    /** Returns all codes of a patient, also those of past and cancelled bookings. */
-    List<String> codes(String cpf) {
-        return db.all(row -> row.getString(1), "SELECT code FROM codes WHERE cpf = ?", cpf);
+    /** Returns all codes of a patient, including those of past and cancelled bookings. */
+    List<String> findCodes(String cpf) {
+        return db.queryAll(row -> row.getString(1), "SELECT code FROM codes WHERE cpf = ?", cpf);
     }
 
     /** Links a booking to the password of its CPF, and revokes its code. */
@@ -118,7 +125,7 @@ record ClinicDatabase(Sql db) {
 
     /** Returns whether a booking was made without the CPF's password and has not been linked to it since. */
     boolean isUnlinked(String cpf, String id) {
-        return db.number("SELECT COUNT(*) FROM apart WHERE cpf = ? AND id = ?", cpf, id) > 0;
+        return db.queryLong("SELECT COUNT(*) FROM apart WHERE cpf = ? AND id = ?", cpf, id) > 0;
     }
 
     void markUnlinked(Booking booking) {
@@ -132,7 +139,7 @@ record ClinicDatabase(Sql db) {
     }
 
     boolean isVerified(String cpf) {
-        return db.number("SELECT COUNT(*) FROM checked WHERE cpf = ?", cpf) > 0;
+        return db.queryLong("SELECT COUNT(*) FROM checked WHERE cpf = ?", cpf) > 0;
     }
 
     /**
@@ -147,7 +154,7 @@ record ClinicDatabase(Sql db) {
     }
 
     boolean isClosed(LocalDate day) {
-        return db.number("SELECT COUNT(*) FROM closed_days WHERE day = ?", day.toString()) > 0;
+        return db.queryLong("SELECT COUNT(*) FROM closed_days WHERE day = ?", day.toString()) > 0;
     }
 
     void setClosed(LocalDate day, boolean closed) {
@@ -163,9 +170,9 @@ record ClinicDatabase(Sql db) {
     }
 
     /** Returns the booking that a request with this id cancelled. */
-    Optional<Booking> cancelled(String cpf, String id) {
+    Optional<Booking> findCancelled(String cpf, String id) {
         String sql = "SELECT cpf, name, specialty, day, place, id FROM cancelled WHERE cpf = ? AND id = ?";
-        return db.first(ClinicDatabase::booking, sql, cpf, id);
+        return db.queryFirst(ClinicDatabase::toBooking, sql, cpf, id);
     }
 
     void storeCancelled(Booking booking, String id) {
@@ -180,9 +187,9 @@ record ClinicDatabase(Sql db) {
         db.update("INSERT INTO cancelled VALUES (?, ?, ?, ?, ?, ?)", row);
     }
 
-    /** Returns a number larger than all earlier ones. */
-    int nextNumber() {
-        return (int) db.number("SELECT COALESCE(MAX(number), 0) + 1 FROM history");
+    /** Returns the next number for a history entry, which is larger than all earlier ones. */
+    int findNextHistoryNumber() {
+        return (int) db.queryLong("SELECT COALESCE(MAX(number), 0) + 1 FROM history");
     }
 
     /**
@@ -192,7 +199,7 @@ record ClinicDatabase(Sql db) {
     record Entry(String at, String cpf, String what, boolean notice, String actor, String id) {}
 
     void addToHistory(Entry entry) {
-        int number = nextNumber();
+        int number = findNextHistoryNumber();
         db.update(
                 "INSERT INTO history VALUES (?, ?, ?, ?, ?)",
                 number,
@@ -204,18 +211,18 @@ record ClinicDatabase(Sql db) {
     }
 
     /** Returns the latest notices for a patient, the newest first. */
-    List<Entry> notices(String cpf) {
-        return history(
+    List<Entry> findNotices(String cpf) {
+        return queryHistory(
                 "h.cpf = ? AND notice = 1 AND id <> ? ORDER BY h.number DESC LIMIT " + MAX_NOTICES, cpf, UNKNOWN);
     }
 
     /** Returns the latest entries, the newest first. */
-    List<Entry> history() {
-        return history("1 = 1 ORDER BY h.number DESC LIMIT " + MAX_AUDIT_ENTRIES);
+    List<Entry> queryHistory() {
+        return queryHistory("1 = 1 ORDER BY h.number DESC LIMIT " + MAX_AUDIT_ENTRIES);
     }
 
-    private List<Entry> history(String condition, Object... values) {
-        return db.all(
+    private List<Entry> queryHistory(String condition, Object... values) {
+        return db.queryAll(
                 row -> new Entry(
                         row.getString(1),
                         row.getString(2),
@@ -228,8 +235,8 @@ record ClinicDatabase(Sql db) {
                 values);
     }
 
-    Optional<String> passwordHash(String cpf) {
-        return db.text("SELECT password FROM patients WHERE cpf = ?", cpf);
+    Optional<String> findPasswordHash(String cpf) {
+        return db.queryText("SELECT password FROM patients WHERE cpf = ?", cpf);
     }
 
     int setPassword(String cpf, String hash) {

@@ -7,7 +7,10 @@ import dev.regente.examples.kit.demo.Lesson;
 import dev.regente.examples.kit.demo.LocalCluster;
 import java.io.IOException;
 
-/** Demonstrates degraded mode on real processes: two of three nodes are killed, and the last one still finds bookings. */
+/**
+ * Demonstrates degraded mode on real processes: two of three nodes are killed, and the last one can still look up
+ * bookings.
+ */
 final class ClinicDemo {
     private static final String CPF = "12312312312";
     private static final String PASSWORD = "secret1";
@@ -17,21 +20,22 @@ final class ClinicDemo {
     static void run(Lesson lesson) throws IOException, InterruptedException {
         lesson.showStep("demo.start");
         LocalCluster cluster = lesson.cluster();
-        try (ClusterClient client = lesson.client()) {
+        try (ClusterClient client = lesson.createClient()) {
             Line specialty = client.call("LISTA").lines(1).get(0);
-            Line wish = Line.of("AGEND", CPF, "Ana", specialty.text(0), specialty.text(2), specialty.text(1), "id-1");
-            Line booked = client.call(wish);
+            Line bookingRequest =
+                    Line.of("AGEND", CPF, "Ana", specialty.text(0), specialty.text(2), specialty.text(1), "id-1");
+            Line booked = client.call(bookingRequest);
             showAppointment(lesson, booked, "OK-300", "demo.booked");
             Line password = client.call("SENHA", CPF, PASSWORD);
-            if (!password.isOk()
-                    && client.call(wish).isOk()) { // another node is active now: book again on its connection
+            if (!password.isOk() && client.call(bookingRequest).isOk()) {
+                // Another node has become active, so the booking was repeated on the new connection.
                 password = client.call("SENHA", CPF, PASSWORD);
             }
             lesson.showReply(password, password.isOk(), "demo.password");
-            int first = cluster.coordinator();
+            int first = cluster.awaitCoordinator();
             lesson.showStep("demo.kill");
             lesson.kill(first);
-            int second = cluster.coordinator();
+            int second = cluster.awaitCoordinator();
             client.login("LOGIN", CPF, PASSWORD);
             Line found = client.call("BUSCA", CPF);
             lesson.show("lesson.coordinator", second);
@@ -41,7 +45,7 @@ final class ClinicDemo {
             int last = 6 - first - second;
             try (LineConnection alone = lesson.connect(last)) {
                 while (!alone.call("LOGIN", CPF, PASSWORD).isOk()) {
-                    // until the node notices that the others are gone
+                    // Retry until the node notices that the other nodes are gone and answers in read-only mode.
                 }
                 Line degraded = alone.call("BUSCA", CPF);
                 showAppointment(lesson, degraded, "OK-302", "demo.read-only");
@@ -54,8 +58,9 @@ final class ClinicDemo {
                 showAppointment(lesson, cancelled, "OK-301", "demo.cancelled");
                 lesson.showStep("lesson.checks");
                 lesson.check("demo.check.booked", booked.verb().equals("OK-300"));
-                lesson.check("demo.check.known", found.slice(1, 8).equals(booked.from(1)));
-                lesson.check("demo.check.read", degraded.slice(1, 8).equals(booked.from(1)) && degraded.size() == 9);
+                lesson.check("demo.check.known", found.slice(1, 8).equals(booked.sliceFrom(1)));
+                lesson.check(
+                        "demo.check.read", degraded.slice(1, 8).equals(booked.sliceFrom(1)) && degraded.size() == 9);
                 lesson.check("demo.check.unchanged", cancel.isError("503"));
                 lesson.check("demo.check.cancelled", cancelled.verb().equals("OK-301"));
             }

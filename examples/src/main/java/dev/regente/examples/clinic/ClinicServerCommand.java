@@ -57,13 +57,16 @@ public final class ClinicServerCommand extends ServerCommand {
         super("clinic", PORT);
     }
 
-    /** Runs one node; {@code --nodes} starts one such process for each node. */
+    /**
+     * Runs a single node. With {@code --nodes}, the parent command starts one process with this main method for each
+     * node.
+     */
     public static void main(String[] args) {
         System.exit(CommandRunner.run(new ClinicServerCommand(), args));
     }
 
     @Override
-    protected Service create(ClusterNode node) {
+    protected Service createService(ClusterNode node) {
         if (capacity < 1 || capacity > 20) {
             throw new IllegalArgumentException("--capacity must be between 1 and 20, not " + capacity);
         }
@@ -71,9 +74,9 @@ public final class ClinicServerCommand extends ServerCommand {
                 ? Specialty.DEFAULTS
                 : specialties.stream().map(Specialty::parse).toList();
         Optional<String> staffPassword = Optional.ofNullable(System.getenv("REGENTE_STAFF_PASSWORD"))
-                .or(() -> demoData() ? Optional.of(SAMPLE_STAFF_PASSWORD) : Optional.empty());
+                .or(() -> usesDemoData() ? Optional.of(SAMPLE_STAFF_PASSWORD) : Optional.empty());
         Rules rules = new Rules(clock(), all, capacity, vacancyFirst, shiftTimes, open);
-        return new ClinicService(node, rules, passwords(), staffPassword);
+        return new ClinicService(node, rules, createPasswords(), staffPassword);
     }
 
     @Override

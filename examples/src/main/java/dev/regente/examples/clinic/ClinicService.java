@@ -20,7 +20,10 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** The clinic's server. The booking rules are in {@link Agenda}, and who may see and change a booking in {@link BookingAccess}. */
+/**
+ * The clinic's server. {@link Agenda} implements the booking rules, and {@link BookingAccess} decides who may see and
+ * change a booking.
+ */
 final class ClinicService implements Service {
     /** Requests that are also answered without a coordinator, because they change nothing. */
     private static final Set<String> READ_ONLY = Set.of("LISTA", "LOGIN", "BUSCA", "AGENDA");
@@ -53,7 +56,7 @@ final class ClinicService implements Service {
     }
 
     /** Returns a note on how stale this node's data may be, or empty while there is a coordinator. */
-    private Optional<String> dataAge() {
+    private Optional<String> describeDataAge() {
         Leadership known = cluster.leadership();
         if (known.leader().isPresent()) {
             return Optional.empty();
@@ -74,13 +77,13 @@ final class ClinicService implements Service {
 
         @Override
         public boolean answersWhenInactive(Line request) {
-            return READ_ONLY.contains(request.verb()) && dataAge().isPresent();
+            return READ_ONLY.contains(request.verb()) && describeDataAge().isPresent();
         }
 
         @Override
         public Line answer(Line request) {
-            dataAge = READ_ONLY.contains(request.verb()) ? dataAge() : Optional.empty();
-            Line reply = reply(request);
+            dataAge = READ_ONLY.contains(request.verb()) ? describeDataAge() : Optional.empty();
+            Line reply = dispatch(request);
             return dataAge.map(reply::with).orElse(reply);
         }
 
@@ -97,27 +100,29 @@ final class ClinicService implements Service {
             return cluster.write(db -> work.apply(new Agenda(db, rules, credentials)));
         }
 
-        private Line reply(Line request) {
+        private Line dispatch(Line request) {
             return switch (request.verb()) {
-                case "LISTA" -> specialties();
+                case "LISTA" -> listSpecialties();
                 case "AGEND" -> book(request, false);
                 case "ESPERA" -> book(request, true);
-                case "CODIGO" -> code(cpf(request), specialty(request.text(2)).name());
-                case "SENHA" -> setPassword(cpf(request), request.raw(2));
+                case "CODIGO" ->
+                    issueCode(parseCpf(request), findSpecialty(request.text(2)).name());
+                case "SENHA" -> setPassword(parseCpf(request), request.rawText(2));
                 case "LOGIN" -> login(request);
-                case "BUSCA" -> find(cpf(request), specialtyName(request));
+                case "BUSCA" -> find(parseCpf(request), parseSpecialtyName(request));
                 case "CANCEL" -> cancel(request);
                 case "REMARCAR" -> move(request);
                 case "AGENDA" ->
-                    Line.ok(read(agenda -> agenda.list(request.text(1, ""))).toArray());
-                case "AUDITORIA" -> Line.ok(read(Agenda::audit).toArray());
+                    Line.ok(read(agenda -> agenda.listBookings(request.text(1, "")))
+                            .toArray());
+                case "AUDITORIA" -> Line.ok(read(Agenda::listAuditLog).toArray());
                 case "FECHAR" -> setClosed(request.text(1), true);
                 case "REABRIR" -> setClosed(request.text(1), false);
                 default -> throw new Refusal("400", "command.unknown", COMMANDS);
             };
         }
 
-        private Line specialties() {
+        private Line listSpecialties() {
             List<Line> all = read(agenda -> rules.specialties().stream()
                     .map(each -> describe(each, agenda))
                     .toList());
@@ -125,20 +130,23 @@ final class ClinicService implements Service {
         }
 
         private static Line describe(Specialty specialty, Agenda agenda) {
-            LocalDate day = agenda.firstFreeDay(specialty);
-            int free = agenda.countFree(specialty.name(), day);
-            return Line.of(specialty.name(), specialty.dayName(), Specialty.format(day), free);
+            LocalDate day = agenda.findFirstFreeDay(specialty);
+            int free = agenda.countFreePlaces(specialty.name(), day);
+            return Line.of(specialty.name(), specialty.dayName(), Specialty.formatDate(day), free);
         }
 
-        /** Parses {@code [verb, cpf, name, specialty, date, weekday, id?]}; the weekday is optional if the patient may wait. */
+        /**
+         * Parses {@code [verb, cpf, name, specialty, date, weekday, id?]}; the weekday is optional if the patient may
+         * wait.
+         */
         private Booking parseBooking(Line request, boolean mayWait) {
             String name = Booking.validateName(request.text(2));
-            Specialty specialty = specialty(request.text(3));
+            Specialty specialty = findSpecialty(request.text(3));
             String weekday = mayWait ? request.text(5, specialty.dayName()) : request.text(5);
             boolean worksThatDay = Specialty.parseWeekday(weekday).equals(Optional.of(specialty.day()));
             Refusal.unless(worksThatDay, "400", "weekday", specialty.name(), specialty.dayName(), weekday);
             LocalDate day = specialty.parseDate(request.text(4), LocalDate.now(rules.clock()));
-            return new Booking(cpf(request), name, specialty.name(), day, 0, requestId(request, 6));
+            return new Booking(parseCpf(request), name, specialty.name(), day, 0, parseRequestId(request, 6));
         }
 
         private Line book(Line request, boolean mayWait) {
@@ -146,19 +154,19 @@ final class ClinicService implements Service {
             Booking booked = write(agenda -> {
                 Booking made = agenda.book(booking, mayWait);
                 agenda.data
-                        .code(made.cpf(), booking.id())
+                        .findCode(made.cpf(), booking.id())
                         .ifPresent(code -> credentials = credentials.withCode(made.cpf(), code));
                 return made;
             });
             log(request.verb(), booking.cpf(), booked.isWaiting() ? "espera" : "ok");
             if (booked.isWaiting()) {
-                int place = read(agenda -> agenda.position(booked));
+                int place = read(agenda -> agenda.findWaitingPosition(booked));
                 return Line.ok("lista de espera", String.valueOf(place));
             }
-            return reply("OK-300", List.of(booked));
+            return createReply("OK-300", List.of(booked));
         }
 
-        private Line code(String cpf, String specialty) {
+        private Line issueCode(String cpf, String specialty) {
             String code = write(agenda -> agenda.getOrIssueCode(cpf, specialty));
             log("CODIGO", cpf, "ok");
             return Line.ok(code);
@@ -167,28 +175,28 @@ final class ClinicService implements Service {
         private Line find(String cpf, String specialty) {
             List<Booking> found = read(agenda -> agenda.find(cpf, specialty));
             log("BUSCA", cpf, dataAge.orElse("ok"));
-            return reply(found.isEmpty() ? "ERRO-112" : "OK-302", found);
+            return createReply(found.isEmpty() ? "ERRO-112" : "OK-302", found);
         }
 
         private Line cancel(Line request) {
-            String cpf = cpf(request);
-            String specialty = specialtyName(request);
-            String id = requestId(request, 3);
+            String cpf = parseCpf(request);
+            String specialty = parseSpecialtyName(request);
+            String id = parseRequestId(request, 3);
             Booking cancelled = write(agenda -> agenda.cancel(cpf, specialty, id));
             log("CANCEL", cpf, "ok");
-            return reply("OK-301", List.of(cancelled));
+            return createReply("OK-301", List.of(cancelled));
         }
 
         private Line move(Line request) {
-            String cpf = cpf(request);
-            Specialty specialty = specialty(request.text(2));
+            String cpf = parseCpf(request);
+            Specialty specialty = findSpecialty(request.text(2));
             Booking moved = write(agenda -> agenda.move(cpf, specialty, request.text(3)));
             log("REMARCAR", cpf, "ok");
-            return reply("OK-300", List.of(moved));
+            return createReply("OK-300", List.of(moved));
         }
 
-        /** Returns a reply code, with seven elements for each booking. */
-        private static Line reply(String code, List<Booking> bookings) {
+        /** Creates a reply that consists of the reply code, followed by seven elements for each booking. */
+        private static Line createReply(String code, List<Booking> bookings) {
             List<Object> words = new ArrayList<>(List.of(code));
             bookings.forEach(booking -> words.addAll(booking.toElements()));
             return Line.of(words.toArray());
@@ -205,11 +213,11 @@ final class ClinicService implements Service {
          * are linked to it.
          */
         private Line setPassword(String cpf, String password) {
-            Optional<String> known = read(agenda -> agenda.data.passwordHash(cpf));
+            Optional<String> known = read(agenda -> agenda.data.findPasswordHash(cpf));
             boolean verifiesExisting =
                     known.isPresent() && !credentials.staff() && !known.get().equals(credentials.hashOf(cpf));
             if (verifiesExisting) {
-                Refusal.unless(passwords.matches(cpf, password, known), "401", "password.exists");
+                Refusal.unless(passwords.verify(cpf, password, known), "401", "password.exists");
                 credentials = credentials.withPassword(cpf, known.get());
             }
             String hash = verifiesExisting ? known.get() : passwords.hash(password);
@@ -229,53 +237,58 @@ final class ClinicService implements Service {
         private Line login(Line request) {
             credentials = Credentials.NONE;
             boolean staff = request.text(1).equals(BookingAccess.STAFF);
-            String name = staff ? BookingAccess.STAFF : cpf(request);
+            String name = staff ? BookingAccess.STAFF : parseCpf(request);
             String code = request.text(2).toUpperCase(Locale.ROOT);
-            if (!staff && read(agenda -> agenda.data.codes(name).contains(code))) {
+            if (!staff && read(agenda -> agenda.data.findCodes(name).contains(code))) {
                 passwords.acceptOtherCredential(name);
                 credentials = Credentials.NONE.withCode(name, code);
-                log("LOGIN", name, cluster.log().text("log.code"));
+                log("LOGIN", name, cluster.log().format("log.code"));
             } else {
-                Optional<String> hash = staff ? staffHash : read(agenda -> agenda.data.passwordHash(name));
-                boolean correct = passwords.matches(name, request.raw(2), hash);
-                log("LOGIN", name, correct ? "ok" : cluster.log().text("log.failed"));
+                Optional<String> hash = staff ? staffHash : read(agenda -> agenda.data.findPasswordHash(name));
+                boolean correct = passwords.verify(name, request.rawText(2), hash);
+                log("LOGIN", name, correct ? "ok" : cluster.log().format("log.failed"));
                 Refusal.unless(correct, "401", "login.wrong");
                 credentials = staff ? Credentials.STAFF : Credentials.NONE.withPassword(name, hash.get());
             }
             return Line.ok(
-                    staff ? new Object[0] : read(agenda -> agenda.notices(name)).toArray());
+                    staff
+                            ? new Object[0]
+                            : read(agenda -> agenda.listNotices(name)).toArray());
         }
 
         private void log(String operation, String cpf, String result) {
             cluster.log().write(operation, cpf, result);
         }
 
-        private static String cpf(Line request) {
+        private static String parseCpf(Line request) {
             return Booking.validateCpf(request.text(1));
         }
 
-        /** Returns the id of a request, which identifies repeats; without one, the request never counts as a repeat. */
-        private static String requestId(Line request, int index) {
+        /**
+         * Returns the id by which a repeated request is recognized. A request without an id gets a random one, so it
+         * never counts as a repeat.
+         */
+        private static String parseRequestId(Line request, int index) {
             String id = request.text(index, "");
             Refusal.unless(id.matches("[\\w.-]{0,64}"), "400", "id.invalid");
             return id.isEmpty() ? UUID.randomUUID().toString() : id;
         }
 
-        /** Returns the requested specialty, or an empty text for all. */
-        private String specialtyName(Line request) {
+        /** Returns the requested specialty, or an empty string if the request applies to all specialties. */
+        private String parseSpecialtyName(Line request) {
             return request.text(2, "").isEmpty()
                     ? ""
-                    : specialty(request.text(2)).name();
+                    : findSpecialty(request.text(2)).name();
         }
 
-        private Specialty specialty(String name) {
+        private Specialty findSpecialty(String name) {
             return rules.specialties().stream()
                     .filter(each -> each.hasName(name))
                     .findFirst()
-                    .orElseThrow(() -> new Refusal("400", "specialty.missing", name, specialtyNames()));
+                    .orElseThrow(() -> new Refusal("400", "specialty.missing", name, formatSpecialtyNames()));
         }
 
-        private String specialtyNames() {
+        private String formatSpecialtyNames() {
             return rules.specialties().stream().map(Specialty::name).collect(Collectors.joining(", "));
         }
 

@@ -7,7 +7,7 @@ import java.util.TreeSet;
  * The passwords and booking codes that a connection has presented. {@link BookingAccess} decides what they allow.
  *
  * @param staff whether the user knows the password of the staff
- * @param cpf the patient whose password the user knows, or empty
+ * @param cpf the CPF (Brazilian taxpayer number) of the patient whose password the user knows, or an empty string
  * @param passwordHash the hash of that password; it no longer grants access after the password has changed
  * @param codes the booking codes that the user received or typed, each prefixed with the booking's CPF
  */
@@ -15,7 +15,7 @@ record Credentials(boolean staff, String cpf, String passwordHash, Set<String> c
     static final Credentials NONE = new Credentials(false, "", "", Set.of());
     static final Credentials STAFF = new Credentials(true, "", "", Set.of());
 
-    /** Returns the hash of the password that the user has shown for a CPF, or an empty text. */
+    /** Returns the hash of the password that the user has presented for a CPF, or an empty string if there is none. */
     String hashOf(String otherCpf) {
         return cpf.equals(otherCpf) ? passwordHash : "";
     }

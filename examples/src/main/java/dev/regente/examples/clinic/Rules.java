@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * The clinic's configurable booking rules.
  *
- * @param clock the clock for today's date, in its time zone
+ * @param clock the clock whose time zone determines today's date
  * @param capacity the number of appointments per specialist and day
  * @param vacancyFirst whether "day is full" (ERRO-110) takes precedence over "already booked" (ERRO-111) when both
  *     apply

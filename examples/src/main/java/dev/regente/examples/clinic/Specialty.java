@@ -30,7 +30,7 @@ record Specialty(String name, DayOfWeek day) {
     private static final List<String> DAYS =
             List.of("SEGUNDA-FEIRA", "TERÇA-FEIRA", "QUARTA-FEIRA", "QUINTA-FEIRA", "SEXTA-FEIRA", "SÁBADO", "DOMINGO");
 
-    /** Parses {@code NAME=SEGUNDA-FEIRA}. */
+    /** Parses a specialty and its weekday, written like {@code PEDIATRA=SEGUNDA-FEIRA}. */
     static Specialty parse(String text) {
         String[] parts = text.toUpperCase(Locale.ROOT).split("=", -1);
         if (parts.length != 2 || !parts[0].matches("[\\p{L} ]{3,40}") || !DAYS.contains(parts[1])) {
@@ -49,24 +49,27 @@ record Specialty(String name, DayOfWeek day) {
         return DAYS.get(date.getDayOfWeek().getValue() - 1);
     }
 
-    /** Whether a typed name is that of this specialist: {@code Clínico Geral} is CLINICO GERAL. */
+    /**
+     * Returns whether a typed name matches this specialty, ignoring case and accents: {@code Clínico Geral} matches
+     * CLINICO GERAL.
+     */
     boolean hasName(String typed) {
-        return PlainText.fold(name).equals(PlainText.fold(typed));
+        return PlainText.normalize(name).equals(PlainText.normalize(typed));
     }
 
     /** Returns the day of the week that {@code segunda}, {@code Terça-feira} or {@code monday} names, if any. */
     static Optional<DayOfWeek> parseWeekday(String typed) {
-        String folded = PlainText.fold(typed);
+        String folded = PlainText.normalize(typed);
         return Stream.of(DayOfWeek.values())
                 .filter(each -> {
-                    String portuguese = PlainText.fold(DAYS.get(each.getValue() - 1));
-                    return List.of(portuguese, portuguese.replace("-feira", ""), PlainText.fold(each.name()))
+                    String portuguese = PlainText.normalize(DAYS.get(each.getValue() - 1));
+                    return List.of(portuguese, portuguese.replace("-feira", ""), PlainText.normalize(each.name()))
                             .contains(folded);
                 })
                 .findFirst();
     }
 
-    /** Returns the specialist's next day, which may be {@code from} itself. */
+    /** Returns the next date on which the specialist works, which may be {@code from} itself. */
     LocalDate nextDay(LocalDate from) {
         return from.with(TemporalAdjusters.nextOrSame(day));
     }
@@ -74,15 +77,15 @@ record Specialty(String name, DayOfWeek day) {
     /**
      * Parses a date as {@link TypedDate} does.
      *
-     * @throws Refusal with code 400 if there is no such date, or the specialist does not come on it
+     * @throws Refusal with code 400 if there is no such date, or the specialist does not work on that day of the week
      */
     LocalDate parseDate(String text, LocalDate today) {
         LocalDate date = TypedDate.parse(text, today);
-        Refusal.unless(date.getDayOfWeek() == day, "400", "date.other-weekday", name, dayName(), format(date));
+        Refusal.unless(date.getDayOfWeek() == day, "400", "date.other-weekday", name, dayName(), formatDate(date));
         return date;
     }
 
-    static String format(LocalDate date) {
+    static String formatDate(LocalDate date) {
         return DATE.format(date);
     }
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses dates as people type them: {@code 6/1/27}, {@code 06.01.2027}, {@code 2027-01-06}, {@code 6/1}, {@code amanhã}. */
+/**
+ * Parses dates as people type them: {@code 6/1/27}, {@code 06.01.2027}, {@code 2027-01-06}, {@code 6/1}, {@code
+ * amanhã}.
+ */
 final class TypedDate {
     private static final Pattern DAY_FIRST = Pattern.compile("(\\d{1,2})[/. -](\\d{1,2})(?:[/. -](\\d{4}|\\d{2}))?");
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})[-/.](\\d{1,2})[-/.](\\d{1,2})");
@@ -19,26 +22,27 @@ final class TypedDate {
     private TypedDate() {}
 
     /**
-     * Parses a date with the day before the month. Without a year, it is the next such date from today on.
+     * Parses a date with the day before the month. If the year is omitted, returns the next occurrence of that date,
+     * which may be today.
      *
      * @throws Refusal with code 400 if there is no such date
      */
     static LocalDate parse(String typed, LocalDate today) {
         try {
-            return read(PlainText.fold(typed), today);
+            return parseNormalized(PlainText.normalize(typed), today);
         } catch (DateTimeException e) {
             throw new Refusal("400", "date.invalid", typed);
         }
     }
 
-    private static LocalDate read(String typed, LocalDate today) {
+    private static LocalDate parseNormalized(String typed, LocalDate today) {
         int days = Math.max(FROM_TODAY.indexOf(typed), FROM_TODAY_ENGLISH.indexOf(typed));
         if (days >= 0) {
             return today.plusDays(days);
         }
         Matcher yearFirst = YEAR_FIRST.matcher(typed);
         if (yearFirst.matches()) {
-            return LocalDate.of(number(yearFirst, 1), number(yearFirst, 2), number(yearFirst, 3));
+            return LocalDate.of(parseGroup(yearFirst, 1), parseGroup(yearFirst, 2), parseGroup(yearFirst, 3));
         }
         Matcher dayFirst = DAY_FIRST.matcher(typed);
         if (!dayFirst.matches()) {
@@ -46,14 +50,14 @@ final class TypedDate {
                     .orElseThrow(() -> new DateTimeException("not a date or a weekday: " + typed))));
         }
         if (dayFirst.group(3) == null) {
-            LocalDate thisYear = LocalDate.of(today.getYear(), number(dayFirst, 2), number(dayFirst, 1));
+            LocalDate thisYear = LocalDate.of(today.getYear(), parseGroup(dayFirst, 2), parseGroup(dayFirst, 1));
             return thisYear.isBefore(today) ? thisYear.plusYears(1) : thisYear;
         }
-        int year = number(dayFirst, 3);
-        return LocalDate.of(year < 100 ? 2000 + year : year, number(dayFirst, 2), number(dayFirst, 1));
+        int year = parseGroup(dayFirst, 3);
+        return LocalDate.of(year < 100 ? 2000 + year : year, parseGroup(dayFirst, 2), parseGroup(dayFirst, 1));
     }
 
-    private static int number(Matcher matcher, int group) {
+    private static int parseGroup(Matcher matcher, int group) {
         return Integer.parseInt(matcher.group(group));
     }
 }

@@ -14,13 +14,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One request or reply: a JSON array that begins with a command or reply code, {@code ["SAQUE","a1","50,00"]}. Immutable.
+ * An immutable request or reply of the protocol: a JSON array that begins with a command or a reply code, such as
+ * {@code ["SAQUE","a1","50,00"]}.
  *
  * <p>Some clients send Python tuples; {@code ('SAQUE','a1','50,00')} is parsed as the same request. It is parsed as
  * data and never run as code.
  *
- * <p>Elements are texts and arrays; numbers are converted to text. If an element is missing or of the wrong type, its getter
- * throws a {@link Refusal}, which the server sends as its reply.
+ * <p>Elements are texts and arrays; numbers are converted to text. If an element is missing or of the wrong type, its
+ * getter throws a {@link Refusal}, which the server sends as its reply.
  */
 public final class Line {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +42,7 @@ public final class Line {
         this(elements, elements);
     }
 
-    /** Creates a line of texts, numbers, lists and other lines. */
+    /** Creates a line from the given elements, which may be strings, numbers, lists and other lines. */
     public static Line of(Object... elements) {
         ArrayNode array = JSON.createArrayNode();
         for (Object element : elements) {
@@ -60,7 +61,7 @@ public final class Line {
     /**
      * Parses a line without its line break.
      *
-     * @throws Refusal with code 400 if it is not UTF-8, or not one JSON array
+     * @throws Refusal with code 400 if the bytes are not UTF-8, or are not a single JSON array
      */
     public static Line parse(byte[] bytes) {
         try {
@@ -69,14 +70,15 @@ public final class Line {
                     .decode(ByteBuffer.wrap(bytes))
                     .toString()
                     .strip();
-            JsonNode read =
-                    READER.readValue(text.replaceFirst("^\\((.*)\\)$", "[$1]")); // some clients send Python tuples
+            // Some clients send Python tuples, so enclosing parentheses are treated as brackets.
+            JsonNode read = READER.readValue(text.replaceFirst("^\\((.*)\\)$", "[$1]"));
             if (read instanceof ArrayNode array && !array.isEmpty()) {
                 return new Line(array);
             }
             Refusal.unless(read.isObject() && read.size() == 1, "400", "line.no-array");
             String name = read.fieldNames().next();
-            return new Line(of(name, read.get(name)).elements, read); // some mail clients first send a one-field object
+            // Some mail clients begin with a JSON object that has a single field.
+            return new Line(of(name, read.get(name)).elements, read);
         } catch (CharacterCodingException e) {
             throw new Refusal("400", "line.not-utf8");
         } catch (JsonProcessingException e) {
@@ -85,11 +87,11 @@ public final class Line {
     }
 
     /** Returns the line as it is sent: in UTF-8, with a line break. */
-    public byte[] bytes() {
+    public byte[] toBytes() {
         return (written + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns a copy with one more text at its end. */
+    /** Returns a copy of this line with the given text appended as a new element. */
     public Line with(String text) {
         return new Line(elements.deepCopy().add(text));
     }
@@ -104,12 +106,12 @@ public final class Line {
         return text(0);
     }
 
-    /** Whether this is a successful reply, such as {@code OK} or {@code OK-300}. */
+    /** Returns whether this is a successful reply, such as {@code OK} or {@code OK-300}. */
     public boolean isOk() {
         return verb().startsWith("OK");
     }
 
-    /** Whether this is the reply {@code ["ERRO", code, ...]}. */
+    /** Returns whether this is the reply {@code ["ERRO", code, ...]}. */
     public boolean isError(String code) {
         return verb().equals("ERRO") && text(1, "").equals(code);
     }
@@ -117,10 +119,10 @@ public final class Line {
     /**
      * Returns the text at an index, without surrounding white space.
      *
-     * @throws Refusal with code 400 if there is none
+     * @throws Refusal with code 400 if the element is missing or is not text
      */
     public String text(int index) {
-        return raw(index).strip();
+        return rawText(index).strip();
     }
 
     /** Returns the text at an index, or a default value if the line is shorter. */
@@ -128,14 +130,17 @@ public final class Line {
         return index < elements.size() ? text(index) : defaultText;
     }
 
-    /** Returns the text at an index with all its white space: for passwords and the bodies of mails. */
-    public String raw(int index) {
+    /** Returns the text at an index without stripping white space, as needed for passwords and mail bodies. */
+    public String rawText(int index) {
         JsonNode element = elements.path(index);
         Refusal.unless(element.isTextual() || element.isNumber(), "400", "line.no-text", String.valueOf(index));
         return element.asText();
     }
 
-    /** Returns all texts from an index on. Arrays are flattened: {@code ["a","b"]} and {@code "a","b"} give the same. */
+    /**
+     * Returns the text elements from the given index to the end. Nested arrays are flattened, so {@code ["a","b"]} and
+     * {@code "a","b"} give the same result.
+     */
     public List<String> texts(int index) {
         List<String> texts = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {
@@ -144,12 +149,12 @@ public final class Line {
         return texts;
     }
 
-    /** Returns the elements from an index on. */
-    public Line from(int index) {
+    /** Returns a line with the elements from the given index to the end. */
+    public Line sliceFrom(int index) {
         return slice(index, elements.size());
     }
 
-    /** Returns the elements of a range, without the one at its end. */
+    /** Returns a line with the elements from index {@code from} (inclusive) to {@code until} (exclusive). */
     public Line slice(int from, int until) {
         ArrayNode rest = JSON.createArrayNode();
         for (int i = from; i < Math.min(until, elements.size()); i++) {
@@ -158,7 +163,7 @@ public final class Line {
         return new Line(rest);
     }
 
-    /** Returns the inner arrays from an index on. */
+    /** Returns the nested arrays from the given index to the end, each as a line. */
     public List<Line> lines(int index) {
         List<Line> lines = new ArrayList<>();
         for (int i = index; i < elements.size(); i++) {

@@ -21,14 +21,14 @@ public final class LineReader {
     }
 
     /**
-     * Blocks until a line has arrived.
+     * Reads the next line, and blocks until it has arrived completely.
      *
      * @param maxBytes the maximum length in bytes, without the line break
      * @param idleTimeout how long to wait for the first byte
      * @param lineTimeout how long to wait for the rest of the line, even if single bytes keep arriving
      * @return the bytes of the line, or null if the other side closed the connection after a complete line
-     * @throws SocketTimeoutException if one of these times has passed
-     * @throws Refusal with code 413 if the line is too long; its rest is not read
+     * @throws SocketTimeoutException if either timeout expires
+     * @throws Refusal with code 413 if the line is too long; the rest of the line is not read
      */
     public byte[] read(int maxBytes, Duration idleTimeout, Duration lineTimeout) throws IOException {
         socket.setSoTimeout(Math.toIntExact(idleTimeout.toMillis()));

@@ -23,7 +23,7 @@ public final class Messages {
      * Loads the messages.
      *
      * @param language {@code pt} or {@code en}
-     * @param program a class of the program's package
+     * @param program any class in the example's package, where the message files are looked up
      */
     public Messages(String language, Class<?> program) {
         locale = language.equals("pt") ? Locale.forLanguageTag("pt-BR") : Locale.ENGLISH;
@@ -40,24 +40,25 @@ public final class Messages {
     }
 
     /** Returns whether a message with this key exists. */
-    public boolean has(String name) {
+    public boolean hasMessage(String name) {
         return bundles.stream().anyMatch(bundle -> bundle.containsKey(name));
     }
 
     /**
-     * Like {@link #text}, but formats numbers without grouping separators, as needed for tokens, ports and process ids.
+     * Like {@link #format}, but formats numbers without grouping separators, as needed for tokens, ports and process
+     * ids.
      */
-    public String textWithPlainNumbers(String name, Object... values) {
-        return text(name, Arrays.stream(values).map(String::valueOf).toArray());
+    public String formatWithPlainNumbers(String name, Object... values) {
+        return format(name, Arrays.stream(values).map(String::valueOf).toArray());
     }
 
     /**
      * Returns a message with its values filled in. Line breaks in the values are removed, because they may be user
      * input.
      */
-    public String text(String name, Object... values) {
+    public String format(String name, Object... values) {
         Object[] plain = Arrays.stream(values)
-                .map(value -> value instanceof String typed ? PlainText.line(typed) : value)
+                .map(value -> value instanceof String typed ? PlainText.toSingleLine(typed) : value)
                 .toArray();
         String sentence = bundles.stream()
                 .filter(bundle -> bundle.containsKey(name))

@@ -8,17 +8,17 @@ public final class PlainText {
     private PlainText() {}
 
     /** Returns the text on one line, so that it cannot imitate another line of a list. */
-    public static String line(String text) {
-        return lines(text.replaceAll("[\\n\\r\\t\\u0085\\u2028\\u2029]+", " "));
+    public static String toSingleLine(String text) {
+        return stripControlCharacters(text.replaceAll("[\\n\\r\\t\\u0085\\u2028\\u2029]+", " "));
     }
 
-    /** Returns the text without control characters and text-direction characters. Line breaks and tabs stay. */
-    public static String lines(String text) {
+    /** Returns the text without control characters and text-direction characters. Line breaks and tabs are kept. */
+    public static String stripControlCharacters(String text) {
         return text.replaceAll("[[\\p{Cc}\\u2028\\u2029\\u202a-\\u202e\\u2066-\\u2069]&&[^\\n\\t]]", "");
     }
 
     /** Returns the text in lower case and without accents, which people often leave out. */
-    public static String fold(String text) {
+    public static String normalize(String text) {
         String separated = Normalizer.normalize(text.strip(), Normalizer.Form.NFD);
         return separated.replaceAll("\\p{M}+", "").toLowerCase(Locale.ROOT);
     }

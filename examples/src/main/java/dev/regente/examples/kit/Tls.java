@@ -13,12 +13,12 @@ public final class Tls {
     private Tls() {}
 
     /**
-     * Returns the socket factory of a server.
+     * Creates the factory for a server's TLS sockets.
      *
-     * @param file its certificate and key, in PKCS#12
-     * @throws IllegalArgumentException if they cannot be used; the message says why
+     * @param file the PKCS#12 file with the server's certificate and private key
+     * @throws IllegalArgumentException if the certificate or the key cannot be used; the message says why
      */
-    public static SSLSocketFactory serverSockets(Path file, String password) {
+    public static SSLSocketFactory createServerSocketFactory(Path file, String password) {
         try {
             KeyStore store = KeyStore.getInstance(file.toFile(), password.toCharArray());
             KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());

@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 
-/** {@code regente mail client}: the menus of a mail program. Received mails stay on the server until they are deleted. */
+/**
+ * {@code regente mail client}: the menus of a mail program. Received mails stay on the server until they are deleted.
+ */
 @Command(name = "client", description = "Runs the mail client in a terminal.")
 public final class MailClientCommand extends ClientCommand {
     private static final long MAX_ATTACHMENT_BYTES = 1024 * 1024;
@@ -40,7 +42,7 @@ public final class MailClientCommand extends ClientCommand {
             testServer();
         }
         try {
-            new Menu(dialog.text("title"))
+            new Menu(dialog.format("title"))
                     .item("1", this::chooseServer)
                     .item("2", () -> runIfServerTested(this::register))
                     .item("3", () -> runIfServerTested(this::login))
@@ -70,14 +72,15 @@ public final class MailClientCommand extends ClientCommand {
             HostPort address = HostPort.parse(host + ":" + (port.isEmpty() ? defaultPort() : port));
             client.close();
             client = createClient(List.of(address), dialog);
-            new LineConnection(address).close(); // reports a wrong address at once
+            // Connect once, so that a wrong address is reported immediately.
+            new LineConnection(address).close();
             testServer();
         } catch (Refusal e) {
             dialog.showRefusal(e);
         } catch (IllegalArgumentException e) {
-            dialog.showMessage("test.failed", dialog.text("address.wrong", host + ":" + port));
+            dialog.showMessage("test.failed", dialog.format("address.wrong", host + ":" + port));
         } catch (IOException e) {
-            dialog.showMessage("test.failed", dialog.reason(e));
+            dialog.showMessage("test.failed", dialog.describeFailure(e));
         }
     }
 
@@ -90,7 +93,8 @@ public final class MailClientCommand extends ClientCommand {
         String name = dialog.ask(MailService::validateName, "ask.name");
         String username = askFreeUsername();
         Line reply = client.call("CADASTRO", name, username, dialog.askNewPassword());
-        while (!dialog.showResult(reply, "registered") && reply.isError("400")) { // only the password can be wrong
+        while (!dialog.showResult(reply, "registered") && reply.isError("400")) {
+            // The other fields were validated above, so code 400 means that the password is invalid.
             reply = client.call("CADASTRO", name, username, dialog.askNewPassword());
         }
     }
@@ -111,8 +115,8 @@ public final class MailClientCommand extends ClientCommand {
             dialog.showRefusal(reply);
             return;
         }
-        new Menu(dialog.text("welcome", reply.text(2)))
-                .item("4", () -> send("", ""))
+        new Menu(dialog.format("welcome", reply.text(2)))
+                .item("4", () -> composeAndSend("", ""))
                 .item("5", this::receive)
                 .item("7", this::search)
                 .exit("6")
@@ -121,26 +125,27 @@ public final class MailClientCommand extends ClientCommand {
     }
 
     /**
-     * Shows the error if the reply is a refusal, and returns the reply. Leaves to the main menu if the session has
+     * Shows the error if the reply is a refusal, and returns the reply. Returns to the main menu if the session has
      * ended.
      */
     private Line reportRefusal(Line reply) {
         if (!reply.isOk()) {
             dialog.showRefusal(reply);
             if (reply.isError("401")) {
-                throw new Menu.Leave();
+                throw new Menu.ExitRequested();
             }
         }
         return reply;
     }
 
-    private void send(String recipient, String about) throws IOException {
+    private void composeAndSend(String recipient, String about) throws IOException {
         String to = recipient.isEmpty() ? dialog.ask("ask.to") : recipient;
         String subject = about.isEmpty() ? dialog.ask(MailClientCommand::validateSubject, "ask.subject") : about;
         List<Object> words = new ArrayList<>(List.of("ENVIAR", UUID.randomUUID().toString(), to, subject, askBody()));
         askAttachment().ifPresent(words::add);
         while (!reportRefusal(client.call(words.toArray())).isOk()) {
-            words.set(2, dialog.ask("ask.to.again")); // the user need not write the mail again
+            // Ask only for the recipient, so that the user does not have to write the mail again.
+            words.set(2, dialog.ask("ask.to.again"));
         }
         dialog.showMessage("sent");
     }
@@ -179,12 +184,15 @@ public final class MailClientCommand extends ClientCommand {
                 }
                 dialog.showMessage("attachment.large", typed);
             } catch (IOException | InvalidPathException e) {
-                dialog.show(dialog.reason(e));
+                dialog.show(dialog.describeFailure(e));
             }
         }
     }
 
-    /** Receives new mails. The server delivers them again until it is told to keep them; their numbers identify duplicates. */
+    /**
+     * Fetches new mails. The server keeps delivering a mail until the client asks it to store that mail (GUARDAR), so
+     * duplicates are recognized by their numbers.
+     */
     private void receive() throws IOException {
         dialog.showMessage("receiving");
         Set<String> newNumbers = new HashSet<>();
@@ -201,7 +209,10 @@ public final class MailClientCommand extends ClientCommand {
         listMails("");
     }
 
-    /** Lists the kept mails that contain these words, and shows those that the user chooses. */
+    /**
+     * Lists the received mails that are stored on the server and contain these words, and shows those that the user
+     * chooses.
+     */
     private void listMails(String words) throws IOException {
         while (true) {
             List<Line> mails = new ArrayList<>();
@@ -235,19 +246,19 @@ public final class MailClientCommand extends ClientCommand {
         dialog.showMessage("mail.to", mail.text(6));
         dialog.showMessage("mail.date", formatDate(mail.text(3)), mail.text(4));
         dialog.showMessage("mail.about", mail.text(2));
-        dialog.show(mail.raw(7));
+        dialog.show(mail.rawText(7));
         if (!mail.text(8).isEmpty()) {
             byte[] attachments = mail.text(8).getBytes(StandardCharsets.UTF_8);
             Line.parse(attachments).lines(0).forEach(this::saveAttachment);
         }
         String choice = dialog.askLine("ask.reply").strip();
-        if (choice.equals(dialog.text("key.delete"))) {
+        if (choice.equals(dialog.format("key.delete"))) {
             if (reportRefusal(client.call("APAGAR", mail.text(0))).isOk()) {
                 dialog.showMessage("deleted");
             }
         } else if (choice.equals("r")) {
             String about = "Re: " + mail.text(2);
-            send(mail.text(5), about.substring(0, Math.min(about.length(), MailService.MAX_SUBJECT_LENGTH)));
+            composeAndSend(mail.text(5), about.substring(0, Math.min(about.length(), MailService.MAX_SUBJECT_LENGTH)));
         }
     }
 
@@ -256,7 +267,7 @@ public final class MailClientCommand extends ClientCommand {
         return day.replace('-', '/');
     }
 
-    /** Saves an attachment under a name that the user chooses, but never over another file. */
+    /** Saves an attachment under a name that the user chooses, but never overwrites an existing file. */
     private void saveAttachment(Line attachment) {
         while (true) {
             String where = dialog.askLine("ask.save", attachment.text(0)).strip();
@@ -265,19 +276,19 @@ public final class MailClientCommand extends ClientCommand {
             }
             try {
                 Path file = Path.of(where);
-                Path target = Files.isDirectory(file) ? file.resolve(plainName(attachment.text(0))) : file;
+                Path target = Files.isDirectory(file) ? file.resolve(stripDirectories(attachment.text(0))) : file;
                 byte[] content = Base64.getDecoder().decode(attachment.text(1));
                 Files.write(target, content, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
                 dialog.showMessage("attachment.saved", target.toString());
                 return;
             } catch (IOException | InvalidPathException e) {
-                dialog.show(dialog.reason(e));
+                dialog.show(dialog.describeFailure(e));
             }
         }
     }
 
-    /** Returns the name of an attachment without directories: the sender does not choose where it is saved. */
-    private static String plainName(String name) {
+    /** Returns the name of an attachment without directories, so that the sender cannot choose where it is saved. */
+    private static String stripDirectories(String name) {
         return name.replaceAll(".*[/\\\\]", "");
     }
 
@@ -287,7 +298,7 @@ public final class MailClientCommand extends ClientCommand {
         Line sent = reportRefusal(client.call("BUSCAR", words));
         dialog.showMessage("found", sent.lines(1).size());
         for (Line mail : sent.lines(1)) {
-            String state = dialog.text(mail.text(4).equals("recebido") ? "state.received" : "state.waiting");
+            String state = dialog.format(mail.text(4).equals("recebido") ? "state.received" : "state.waiting");
             dialog.showMessage("sent.line", formatDate(mail.text(2)), mail.text(3), mail.text(0), mail.text(1), state);
         }
         if (!words.isEmpty()) {

@@ -13,7 +13,7 @@ final class MailDemo {
     private MailDemo() {}
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
-        try (ClusterClient client = lesson.client()) {
+        try (ClusterClient client = lesson.createClient()) {
             lesson.showStep("demo.start");
             client.call("CADASTRO", "Ana Primeira", "ana", PASSWORD);
             client.call("CADASTRO", "Bia Segunda", "bia", PASSWORD);
@@ -24,11 +24,11 @@ final class MailDemo {
             client.login("LOGIN", "bia", PASSWORD);
             Line first = client.call("RECEBER");
             showMails(lesson, first);
-            int old = lesson.cluster().coordinator();
+            int old = lesson.cluster().awaitCoordinator();
             lesson.kill(old);
             lesson.showStep("demo.redeliver");
             Line second = client.call("RECEBER");
-            lesson.show("lesson.coordinator", lesson.cluster().coordinator());
+            lesson.show("lesson.coordinator", lesson.cluster().awaitCoordinator());
             showMails(lesson, second);
             Line confirmed = client.call(
                     "CONFIRMAR",
@@ -45,13 +45,13 @@ final class MailDemo {
             lesson.check("demo.check.same", first.size() == 4 && first.equals(second));
             lesson.check("demo.check.confirmed", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
             lesson.check("demo.check.once", sent.size() == 2);
-            lesson.check("demo.check.other", lesson.cluster().coordinator() != old);
+            lesson.check("demo.check.other", lesson.cluster().awaitCoordinator() != old);
         }
     }
 
     private static void send(Lesson lesson, ClusterClient client, int number, String sentence) throws IOException {
-        String subject = lesson.text(number == 1 ? "demo.subject.1" : "demo.subject.2");
-        Line reply = client.call("ENVIAR", "m" + number, "bia", subject, lesson.text("demo.body"));
+        String subject = lesson.format(number == 1 ? "demo.subject.1" : "demo.subject.2");
+        Line reply = client.call("ENVIAR", "m" + number, "bia", subject, lesson.format("demo.body"));
         lesson.showReply(reply, reply.isOk(), sentence, subject);
     }
 

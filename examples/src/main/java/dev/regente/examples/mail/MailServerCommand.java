@@ -34,17 +34,20 @@ public final class MailServerCommand extends ServerCommand {
         super("mail", PORT);
     }
 
-    /** Runs one node; {@code --nodes} starts one such process for each node. */
+    /**
+     * Runs a single node. With {@code --nodes}, the parent command starts one process with this main method for each
+     * node.
+     */
     public static void main(String[] args) {
         System.exit(CommandRunner.run(new MailServerCommand(), args));
     }
 
     @Override
-    protected Service create(ClusterNode node) {
+    protected Service createService(ClusterNode node) {
         if (quotaMegabytes < 1) {
             throw new IllegalArgumentException("--quota must be at least 1, not " + quotaMegabytes);
         }
-        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, passwords(), !hideReason);
+        return new MailService(node, clock(), quotaMegabytes * MEGABYTE, createPasswords(), !hideReason);
     }
 
     @Override

@@ -18,18 +18,21 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The mail server. It takes the sender of a mail and the owner of a box from the login of the connection, and sets the date
- * itself. Mails are delivered again until they are confirmed; their numbers identify duplicates.
+ * The mail server. It takes the sender of a mail and the owner of a mailbox from the login of the connection, and sets
+ * the date itself. Mails are delivered again until they are confirmed; their numbers identify duplicates.
  *
  * @param clock the clock for the dates of mails
- * @param quotaBytes the maximum size of one box
- * @param explainsFailedLogin whether a failed login says what was wrong, and so which accounts exist; registering a taken name
- *     reveals that in any case
+ * @param quotaBytes the maximum size of one mailbox
+ * @param explainsFailedLogin whether a failed login says if the user name or the password was wrong. This reveals which
+ *     accounts exist, but so does an attempt to register a name that is taken
  */
 record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords passwords, boolean explainsFailedLogin)
         implements Service {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
-    /** In a request, each line break of a body takes two bytes. */
+    /**
+     * The size limit of a request. It allows twice the maximum body size, because JSON escapes each line break as two
+     * bytes.
+     */
     private static final int MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + Session.USUAL_MAX_BYTES;
 
     private static final String COMMANDS = "TESTE, VERIFICAR, CADASTRO, LOGIN, ENVIAR, RECEBER, GUARDAR, CONFIRMAR,"
@@ -48,7 +51,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         return new UserSession();
     }
 
-    /** Returns a full name; throws a {@link Refusal} if it is invalid. */
+    /** Returns the given full name if it is valid, and throws a {@link Refusal} otherwise. */
     static String validateName(String name) {
         long words = Arrays.stream(name.split(" +"))
                 .filter(word -> word.matches(".*\\p{L}.*\\p{L}.*"))
@@ -71,8 +74,8 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         return cluster.write(db -> work.apply(new Mailboxes(db)));
     }
 
-    /** A change of one mail of an owner; returns the number of changed mails. */
-    private interface Change {
+    /** An operation on one mail in a user's mailbox. It returns the number of mails that it changed. */
+    private interface MailChange {
         int apply(Mailboxes boxes, String owner, long number);
     }
 
@@ -91,11 +94,11 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
                 case "LOGIN" -> login(request.text(1).toLowerCase(Locale.ROOT), request.text(2));
                 case "ENVIAR" -> send(request);
                 case "RECEBER" -> receive();
-                case "CONFIRMAR" -> change(request, Mailboxes::confirm);
-                case "GUARDAR" -> change(request, Mailboxes::keep);
-                case "APAGAR" -> change(request, Mailboxes::delete);
-                case "CAIXA" -> listKept(number(request.text(1, "0")), request.text(2, ""));
-                case "LER" -> readMail(number(request.text(1)));
+                case "CONFIRMAR" -> applyChange(request, Mailboxes::confirm);
+                case "GUARDAR" -> applyChange(request, Mailboxes::keep);
+                case "APAGAR" -> applyChange(request, Mailboxes::delete);
+                case "CAIXA" -> listKept(parseMailNumber(request.text(1, "0")), request.text(2, ""));
+                case "LER" -> readMail(parseMailNumber(request.text(1)));
                 case "ENVIADOS" -> listSent("");
                 case "BUSCAR" -> listSent(request.text(1));
                 case "LOGOUT" -> logout();
@@ -113,7 +116,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
-                    && passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
+                    && passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
             if (!repeated) { // a repeated request means that the first reply was lost
                 String hash = passwords.hash(password);
                 write(boxes -> boxes.register(new Mailboxes.User(username, name, hash)));
@@ -125,10 +128,10 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         private Line login(String username, String password) {
             user = null;
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
-            boolean correct = passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
+            boolean correct = passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
             cluster.log()
                     .write("LOGIN " + username + " "
-                            + (correct ? "ok" : cluster.log().text("log.failed")));
+                            + (correct ? "ok" : cluster.log().format("log.failed")));
             if (correct) {
                 user = known.orElseThrow();
                 return Line.ok("Seja Bem Vindo", user.name());
@@ -139,18 +142,18 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
 
         private Line send(Line request) {
             Mailboxes.Mail mail = parseMail(request);
-            Mailboxes.Stamp stamp = write(boxes -> boxes.send(mail, clock, quotaBytes));
+            Mailboxes.Timestamp stamp = write(boxes -> boxes.send(mail, clock, quotaBytes));
             cluster.log()
                     .write("ENVIAR de " + mail.sender() + " para " + mail.recipients() + " " + mail.bytes() + " bytes");
             return Line.ok("E-mail enviado com sucesso", stamp.date(), stamp.time());
         }
 
         private Mailboxes.Mail parseMail(Line request) {
-            String sender = loggedInUser().username();
+            String sender = requireLogin().username();
             String id = request.text(1);
-            List<String> to = recipients(request);
+            List<String> to = parseRecipients(request);
             String subject = request.text(3);
-            String body = request.raw(4);
+            String body = request.rawText(4);
             Refusal.unless(id.matches("[\\w.-]{1,64}"), "400", "mail.id-invalid");
             Refusal.unless(!to.isEmpty() && to.size() <= MAX_RECIPIENTS, "400", "mail.recipients", MAX_RECIPIENTS);
             boolean hasSubject = !subject.isEmpty() && subject.length() <= MAX_SUBJECT_LENGTH;
@@ -162,22 +165,25 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             boolean valid = files.size() == Math.max(0, request.size() - 5)
                     && files.stream().allMatch(UserSession::isAttachment);
             Refusal.unless(valid, "400", "mail.attachment");
-            String attachments = files.isEmpty() ? "" : request.from(5).toString();
+            String attachments = files.isEmpty() ? "" : request.sliceFrom(5).toString();
             Refusal.unless(attachments.length() <= 2 * MAX_BODY_BYTES, "400", "mail.attachments-large");
             return new Mailboxes.Mail(sender, id, to, subject, body, attachments);
         }
 
-        /** Whether an element is a valid attachment: the receiver's client does not check it. */
+        /**
+         * Returns whether an element is a valid attachment. The server must check this, because the recipient's client
+         * does not.
+         */
         private static boolean isAttachment(Line each) {
             try {
-                int bytes = Base64.getDecoder().decode(each.raw(1)).length;
+                int bytes = Base64.getDecoder().decode(each.rawText(1)).length;
                 return each.size() == 2 && !each.text(0).isEmpty() && bytes >= 0;
             } catch (Refusal | IllegalArgumentException e) {
                 return false;
             }
         }
 
-        private static List<String> recipients(Line request) {
+        private static List<String> parseRecipients(Line request) {
             List<String> all = new ArrayList<>();
             for (String part : request.slice(2, 3).texts(0)) {
                 for (String one : part.split("[,; ]+")) {
@@ -191,7 +197,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         }
 
         private Line receive() {
-            String owner = loggedInUser().username();
+            String owner = requireLogin().username();
             List<Line> page = read(boxes -> boxes.receive(owner));
             long waiting = read(boxes -> boxes.countWaiting(owner));
             cluster.log().writeMessage("log.received", owner, page.size(), waiting);
@@ -201,10 +207,10 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         }
 
         /** Confirms, keeps or deletes mails of the logged-in user. */
-        private Line change(Line request, Change change) {
-            String owner = loggedInUser().username();
+        private Line applyChange(Line request, MailChange change) {
+            String owner = requireLogin().username();
             List<Long> numbers =
-                    request.texts(1).stream().map(UserSession::number).toList();
+                    request.texts(1).stream().map(UserSession::parseMailNumber).toList();
             int changed = write(boxes -> numbers.stream()
                     .mapToInt(number -> change.apply(boxes, owner, number))
                     .sum());
@@ -212,27 +218,27 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             return Line.ok(String.valueOf(changed));
         }
 
-        private static long number(String text) {
+        private static long parseMailNumber(String text) {
             Refusal.unless(text.matches("[0-9]{1,18}"), "400", "mail.number", text);
             return Long.parseLong(text);
         }
 
         private Line listKept(long after, String words) {
-            String owner = loggedInUser().username();
+            String owner = requireLogin().username();
             return Line.ok(read(boxes ->
                             words.isEmpty() ? boxes.listKept(owner, after) : boxes.searchKept(owner, after, words))
                     .toArray());
         }
 
         private Line readMail(long number) {
-            String owner = loggedInUser().username();
+            String owner = requireLogin().username();
             return read(boxes -> boxes.findKept(owner, number))
                     .map(Line::ok)
                     .orElseThrow(() -> new Refusal("404", "mail.missing"));
         }
 
         private Line listSent(String words) {
-            String sender = loggedInUser().username();
+            String sender = requireLogin().username();
             return Line.ok(read(boxes -> boxes.findSent(sender, words)).toArray());
         }
 
@@ -241,7 +247,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             return Line.ok("Logout");
         }
 
-        private Mailboxes.User loggedInUser() {
+        private Mailboxes.User requireLogin() {
             Refusal.unless(user != null, "401", "not-logged-in");
             return user;
         }

@@ -18,17 +18,18 @@ import java.util.stream.Stream;
 /**
  * Stores accounts and mails within one transaction, so a mail reaches either all of its recipients or none.
  *
- * <p>A mail is identified by its sender and an id from the sender's client. In a box it has a number, which grows and is never
- * reused. It leaves the box only when the owner confirms that number. The owner may keep it on the server, as a complete copy
- * that remains when the sender's copy is deleted.
+ * <p>A mail is identified by its sender and an id from the sender's client. In the recipient's box (inbox) the mail
+ * also has a sequence number, which is never reused. The mail leaves the box only when the owner confirms that number.
+ * The owner may also keep the mail on the server; a kept mail is a complete copy that remains when the sender's copy is
+ * deleted.
  */
 record Mailboxes(Sql db) {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("dd-MM-uuuu");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final int MAX_LIST = 100;
     private static final int PAGE_BYTES = 4 * 1024 * 1024;
-    /** Finds a mail that waits in a box, with the name of its sender. */
-    private static final String WAITING = " FROM boxes b JOIN mails m ON m.sender = b.sender AND m.id = b.id"
+    /** The SQL clauses that select one mail that is waiting in a box, joined with its sender. */
+    private static final String FROM_WAITING_MAIL = " FROM boxes b JOIN mails m ON m.sender = b.sender AND m.id = b.id"
             + " JOIN users u ON u.username = m.sender WHERE b.owner = ? AND b.number = ?";
 
     record User(String username, String name, String passwordHash) {}
@@ -44,8 +45,8 @@ record Mailboxes(Sql db) {
         }
     }
 
-    /** When the server accepted a mail. */
-    record Stamp(String date, String time) {}
+    /** The date and time at which the server accepted a mail. */
+    record Timestamp(String date, String time) {}
 
     void createTables() {
         db.update("""
@@ -67,7 +68,7 @@ record Mailboxes(Sql db) {
     }
 
     Optional<User> findUser(String username) {
-        return db.first(
+        return db.queryFirst(
                 row -> new User(row.getString(1), row.getString(2), row.getString(3)),
                 "SELECT username, name, password FROM users WHERE username = ?",
                 username);
@@ -80,9 +81,9 @@ record Mailboxes(Sql db) {
     }
 
     /** Puts a mail into the boxes of all its recipients; a repeat of the same mail changes nothing. */
-    Stamp send(Mail mail, Clock clock, long quotaBytes) {
-        Optional<Stamp> before = db.first(
-                row -> new Stamp(row.getString(1), row.getString(2)),
+    Timestamp send(Mail mail, Clock clock, long quotaBytes) {
+        Optional<Timestamp> before = db.queryFirst(
+                row -> new Timestamp(row.getString(1), row.getString(2)),
                 "SELECT day, time FROM mails WHERE sender = ? AND id = ?",
                 mail.sender(),
                 mail.id());
@@ -95,7 +96,7 @@ record Mailboxes(Sql db) {
             Refusal.unless(findUser(recipient).isPresent(), "404", "recipient.missing", which);
         }
         LocalDateTime now = LocalDateTime.now(clock);
-        Stamp stamp = new Stamp(DATE.format(now), TIME.format(now));
+        Timestamp stamp = new Timestamp(DATE.format(now), TIME.format(now));
         db.update(
                 "INSERT INTO mails VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 mail.sender(),
@@ -113,7 +114,7 @@ record Mailboxes(Sql db) {
     }
 
     private void checkSameMail(Mail mail) {
-        long same = db.number(
+        long same = db.queryLong(
                 "SELECT COUNT(*) FROM mails WHERE sender = ? AND id = ? AND recipients = ? AND subject = ? AND body = ?",
                 mail.sender(),
                 mail.id(),
@@ -124,8 +125,8 @@ record Mailboxes(Sql db) {
     }
 
     private void deliver(String recipient, Mail mail, long quotaBytes) {
-        long used = db.number("SELECT COALESCE(SUM(bytes), 0) FROM boxes WHERE owner = ?", recipient)
-                + db.number("SELECT COALESCE(SUM(bytes), 0) FROM kept WHERE owner = ?", recipient);
+        long used = db.queryLong("SELECT COALESCE(SUM(bytes), 0) FROM boxes WHERE owner = ?", recipient)
+                + db.queryLong("SELECT COALESCE(SUM(bytes), 0) FROM kept WHERE owner = ?", recipient);
         Refusal.unless(used + mail.bytes() <= quotaBytes, "507", "mail.box-full", recipient);
         db.update("UPDATE users SET received = received + 1 WHERE username = ?", recipient);
         db.update(
@@ -136,7 +137,7 @@ record Mailboxes(Sql db) {
                 recipient);
     }
 
-    /** Deletes old sent mails. The newest ones stay, and those that a recipient has not received yet. */
+    /** Deletes a user's old sent mails, except the newest 100 and those that a recipient has not received yet. */
     private void deleteOldSent(String sender) {
         db.update("""
                 DELETE FROM mails WHERE sender = ?
@@ -145,23 +146,26 @@ record Mailboxes(Sql db) {
     }
 
     long countWaiting(String owner) {
-        return db.number("SELECT COUNT(*) FROM boxes WHERE owner = ?", owner);
+        return db.queryLong("SELECT COUNT(*) FROM boxes WHERE owner = ?", owner);
     }
 
-    /** Returns the oldest mails of a box, as many as fit into one reply, at least one. They stay in the box. */
+    /**
+     * Returns the oldest mails of a box: as many as fit into one reply, but at least one. The mails stay in the box
+     * until they are confirmed.
+     */
     List<Line> receive(String owner) {
         List<Line> page = new ArrayList<>();
         long bytes = 0;
-        for (long[] next : db.all(
+        for (long[] next : db.queryAll(
                 row -> new long[] {row.getLong(1), row.getLong(2)},
                 "SELECT number, bytes FROM boxes WHERE owner = ? ORDER BY number LIMIT " + MAX_LIST,
                 owner)) {
             bytes += next[1];
             if (page.isEmpty() || bytes <= PAGE_BYTES) {
-                page.addAll(db.all(
+                page.addAll(db.queryAll(
                         Mailboxes::toLine,
                         "SELECT b.number, u.name, m.subject, m.day, m.time, m.sender, m.recipients, m.body, m.attachments"
-                                + WAITING,
+                                + FROM_WAITING_MAIL,
                         owner,
                         next[0]));
             }
@@ -187,7 +191,7 @@ record Mailboxes(Sql db) {
     int keep(String owner, long number) {
         int kept = db.update(
                 "INSERT INTO kept SELECT b.owner, b.number, u.name, m.subject, m.day, m.time, m.sender, m.recipients,"
-                        + " m.body, m.attachments, b.bytes" + WAITING,
+                        + " m.body, m.attachments, b.bytes" + FROM_WAITING_MAIL,
                 owner,
                 number);
         confirm(owner, number);
@@ -196,7 +200,7 @@ record Mailboxes(Sql db) {
 
     /** Returns the next kept mails after a number, the oldest first, without their bodies. */
     List<Line> listKept(String owner, long after) {
-        return db.all(
+        return db.queryAll(
                 Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender FROM kept WHERE owner = ? AND number > ?"
                         + " ORDER BY number LIMIT " + MAX_LIST,
@@ -207,21 +211,21 @@ record Mailboxes(Sql db) {
     /** Like {@link #listKept}, but returns only mails whose sender name, subject or body contains the search text. */
     List<Line> searchKept(String owner, long after, String words) {
         String sql = "SELECT number FROM kept WHERE owner = ? AND number > ? ORDER BY number";
-        return db.all(row -> row.getLong(1), sql, owner, after).stream()
+        return db.queryAll(row -> row.getLong(1), sql, owner, after).stream()
                 .flatMap(number -> findKept(owner, number).stream())
-                .filter(mail -> anyContains(words, mail.text(1), mail.text(2), mail.raw(7)))
+                .filter(mail -> anyContains(words, mail.text(1), mail.text(2), mail.rawText(7)))
                 .map(mail -> mail.slice(0, 6))
                 .limit(MAX_LIST)
                 .toList();
     }
 
-    /** Whether one of these texts contains the words; accents and case are ignored. */
+    /** Returns whether one of these texts contains the words; accents and case are ignored. */
     private static boolean anyContains(String words, String... texts) {
-        return Stream.of(texts).anyMatch(text -> PlainText.fold(text).contains(PlainText.fold(words)));
+        return Stream.of(texts).anyMatch(text -> PlainText.normalize(text).contains(PlainText.normalize(words)));
     }
 
     Optional<Line> findKept(String owner, long number) {
-        return db.first(
+        return db.queryFirst(
                 Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender, recipients, body, attachments"
                         + " FROM kept WHERE owner = ? AND number = ?",
@@ -234,20 +238,21 @@ record Mailboxes(Sql db) {
     }
 
     /**
-     * Returns sent mails, the newest first: recipients, subject, day, time, and whether a recipient has not received it yet. The
-     * search ignores accents and case.
+     * Returns sent mails, the newest first: recipients, subject, day, time, and whether a recipient has not received it
+     * yet. The search ignores accents and case.
      */
     List<Line> findSent(String sender, String words) {
-        // the pattern accepts any character for a letter that may have an accent; the results are checked below
-        String escaped = PlainText.fold(words).replaceAll("([!%_])", "!$1");
+        // The LIKE pattern accepts any character in place of a letter that may have an accent, so the results are
+        // filtered again below.
+        String escaped = PlainText.normalize(words).replaceAll("([!%_])", "!$1");
         String pattern = "%" + escaped.replaceAll("[aceinouy]|\\P{ASCII}", "_") + "%";
-        return db.all(Mailboxes::toLine, """
+        return db.queryAll(Mailboxes::toLine, """
                         SELECT recipients, subject, day, time,
                             CASE WHEN EXISTS (SELECT 1 FROM boxes b WHERE b.sender = m.sender AND b.id = m.id)
                                 THEN 'a receber' ELSE 'recebido' END, body
                         FROM mails m WHERE sender = ? AND (LOWER(subject) LIKE ? ESCAPE '!' OR LOWER(body) LIKE ? ESCAPE '!')
                         ORDER BY millis DESC""", sender, pattern, pattern).stream()
-                .filter(mail -> anyContains(words, mail.text(1), mail.raw(5)))
+                .filter(mail -> anyContains(words, mail.text(1), mail.rawText(5)))
                 .map(mail -> mail.slice(0, 5))
                 .limit(MAX_LIST)
                 .toList();

@@ -86,7 +86,7 @@ class AtmBankIT {
                 AtmServerCommand.class,
                 dir,
                 3,
-                LocalCluster.freePort(3),
+                LocalCluster.findFreeBasePort(3),
                 node -> options,
                 this::countStaleWrites,
                 new Messages("pt", AtmServerCommand.class))) {
@@ -139,7 +139,7 @@ class AtmBankIT {
             for (int i = 0; i < ACCOUNTS; i++) {
                 assertThat(bank.call("ABRIR", account(i), "Cliente", PASSWORD)).is(OK);
                 assertThat(bank.login("LOGIN", account(i), PASSWORD)).is(OK);
-                assertThat(bank.call("DEPOSITO", "opening", Money.text(EACH_CENTS)))
+                assertThat(bank.call("DEPOSITO", "opening", Money.formatPlain(EACH_CENTS)))
                         .is(OK);
             }
         }
@@ -157,7 +157,7 @@ class AtmBankIT {
             for (int i = 0; !over.get() || i == 0; i++) {
                 String other = account((number + 1 + random.nextInt(ACCOUNTS - 1)) % ACCOUNTS);
                 String id = "c" + number + "-" + i;
-                Line request = Line.of("TRANSFERENCIA", id, other, Money.text(1 + random.nextInt(20_000)));
+                Line request = Line.of("TRANSFERENCIA", id, other, Money.formatPlain(1 + random.nextInt(20_000)));
                 try {
                     transfer(atm, own + " " + id, request, random.nextInt(5) == 0);
                 } catch (IOException e) { // no reply before the deadline
@@ -199,7 +199,8 @@ class AtmBankIT {
         try (SharedStore store = new SharedStore(dir.resolve("atm.db").toString(), "atm")) {
             int checks = 0;
             while (!over.get()) {
-                long sum = store.read(db -> db.number("SELECT SUM(cents) FROM accounts WHERE matricula LIKE '4000%'"));
+                long sum =
+                        store.read(db -> db.queryLong("SELECT SUM(cents) FROM accounts WHERE matricula LIKE '4000%'"));
                 assertThat(sum).isEqualTo(ACCOUNTS * EACH_CENTS);
                 checks++;
                 TimeUnit.MILLISECONDS.sleep(5);
@@ -214,7 +215,7 @@ class AtmBankIT {
         long end = System.nanoTime() + DURATION.toNanos();
         while (System.nanoTime() - end < 0 && !auditor.isDone()) {
             TimeUnit.MILLISECONDS.sleep(700);
-            int leader = cluster.coordinator();
+            int leader = cluster.awaitCoordinator();
             int other = 1 + (leader + random.nextInt(2)) % 3;
             switch (random.nextInt(5)) {
                 case 0, 1 -> kill("coordinator killed", cluster, leader);
@@ -257,7 +258,7 @@ class AtmBankIT {
                 long total = 0;
                 for (int i = 0; i < ACCOUNTS; i++) {
                     long balance = 0;
-                    for (Object[] entry : db.all(
+                    for (Object[] entry : db.queryAll(
                             row -> new Object[] {row.getString(1), row.getString(2), row.getLong(3), row.getLong(4)},
                             "SELECT id, kind, cents, balance FROM operations WHERE account = ? ORDER BY number",
                             account(i))) {
@@ -265,10 +266,10 @@ class AtmBankIT {
                         balance += out ? -(long) entry[2] : (long) entry[2];
                         assertThat(entry[3]).isEqualTo(balance);
                         if (out) {
-                            booked.put(account(i) + " " + entry[0], Money.text(balance));
+                            booked.put(account(i) + " " + entry[0], Money.formatPlain(balance));
                         }
                     }
-                    assertThat(new Accounts(db, Clock.systemUTC()).balance(account(i)))
+                    assertThat(new Accounts(db, Clock.systemUTC()).readBalance(account(i)))
                             .isEqualTo(balance);
                     total += balance;
                 }

@@ -41,7 +41,7 @@ class AtmClientIT {
 
     private static String runClient(TestCluster cluster, String language, Script script) throws IOException {
         return script.play(AtmClientCommand.class, language, dialog -> {
-            try (ClusterClient client = cluster.client(dialog)) {
+            try (ClusterClient client = cluster.createClient(dialog)) {
                 new AtmClientCommand().run(dialog, client);
             }
         });
@@ -173,11 +173,11 @@ class AtmClientIT {
                 atm.login("LOGIN", "20230001", "123456");
                 cluster.stop(1);
                 assertThatThrownBy(() -> atm.call("SAQUE", "id-1", "50,00"))
-                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.reason(e))
+                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.describeFailure(e))
                                 .contains("O serviço não responde.", "O dinheiro pode ter saído da conta"));
                 assertThatThrownBy(() -> atm.call("SAQUE", "id-2", "50,00"))
                         .as("never sent")
-                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.reason(e))
+                        .isInstanceOfSatisfying(NoActiveNodeException.class, e -> assertThat(dialog.describeFailure(e))
                                 .doesNotContain("dinheiro"));
             }
         }
@@ -212,7 +212,7 @@ class AtmClientIT {
         Clock then = Clock.fixed(Instant.parse("2027-01-06T14:02:00Z"), ZoneOffset.UTC);
         try (TestCluster cluster = cluster(then, 200_000)) {
             assertThat(runClient(cluster, "pt", "20230001", "123456", "4")).doesNotContain("Sua última operação");
-            try (ClusterClient lost = cluster.client()) {
+            try (ClusterClient lost = cluster.createClient()) {
                 lost.login("LOGIN", "20230001", "123456");
                 lost.call("SAQUE", "id-1", "R$ 1.000,00");
                 lost.login("LOGIN", "20230002", "123456");

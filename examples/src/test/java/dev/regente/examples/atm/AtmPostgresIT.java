@@ -48,7 +48,7 @@ class AtmPostgresIT {
                         new TestCluster.Setup(url, LineServer.Limits.DEFAULT, Duration.ofSeconds(5)),
                         3,
                         node -> new AtmService(node, Clock.systemUTC(), 100_000, passwords, AtmServerCommand.SAMPLES));
-                ClusterClient atm = cluster.client()) {
+                ClusterClient atm = cluster.createClient()) {
             assertThat(atm.login("LOGIN", "20230001", "123456")).is(OK);
             Line first = atm.call("TRANSFERENCIA", "t1", "20230002", "10,00");
             assertThat(first.text(1)).isEqualTo("990,00");

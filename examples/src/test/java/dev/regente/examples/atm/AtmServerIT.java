@@ -67,7 +67,7 @@ class AtmServerIT {
     /** Opens a new account with this balance. */
     private static String openAccount(String amount) throws IOException {
         String number = String.valueOf(++accounts);
-        try (ClusterClient client = cluster.client()) {
+        try (ClusterClient client = cluster.createClient()) {
             assertThat(client.call("ABRIR", number, "Cliente", PASSWORD)).isEqualTo(Line.ok("Conta aberta"));
             assertThat(client.login("LOGIN", number, PASSWORD)).is(OK);
             assertThat(client.call("DEPOSITO", "first", amount)).is(OK);
@@ -184,8 +184,8 @@ class AtmServerIT {
     void lineMayArriveInPieces() throws IOException {
         String number = openAccount("30,00");
         try (LineConnection atm = connect()) {
-            byte[] login = Line.of("LOGIN", number, PASSWORD).bytes();
-            byte[] balance = Line.of("SALDO").bytes();
+            byte[] login = Line.of("LOGIN", number, PASSWORD).toBytes();
+            byte[] balance = Line.of("SALDO").toBytes();
             for (byte one : login) {
                 atm.send(new byte[] {one});
             }
@@ -280,7 +280,7 @@ class AtmServerIT {
         }
         int active = cluster.awaitActive();
         cluster.stop(active);
-        try (ClusterClient atm = cluster.client()) {
+        try (ClusterClient atm = cluster.createClient()) {
             assertThat(atm.login("LOGIN", number, PASSWORD)).is(refused("401"));
             assertThat(atm.login("LOGIN", number, "654321")).is(OK);
             assertThat(atm.call("SALDO").text(1)).isEqualTo("30,00");
@@ -294,7 +294,7 @@ class AtmServerIT {
     void repeatedWithdrawalIsDoneOnce() throws IOException {
         String number = openAccount("30,00");
         try (LineConnection lost = logIn(number)) {
-            lost.send(Line.of("SAQUE", "once", "10,00").bytes()); // and the reply is never read
+            lost.send(Line.of("SAQUE", "once", "10,00").toBytes()); // and the reply is never read
         }
         try (LineConnection atm = logIn(number)) {
             Line first = atm.call("SAQUE", "once", "10,00");

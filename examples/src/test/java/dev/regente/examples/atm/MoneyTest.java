@@ -37,6 +37,6 @@ class MoneyTest {
             delimiter = '|',
             value = {"5|R$ 0,05", "100000|R$ 1.000,00", "123456789|R$ 1.234.567,89", "99999|R$ 999,99"})
     void amountIsDisplayedWithThousandsSeparators(long cents, String shown) {
-        assertThat(Money.display(cents)).isEqualTo(shown);
+        assertThat(Money.formatForDisplay(cents)).isEqualTo(shown);
     }
 }

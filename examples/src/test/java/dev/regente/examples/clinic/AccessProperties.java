@@ -152,7 +152,7 @@ class AccessProperties {
         }
 
         private static String day(Specialty specialty, int week) {
-            return Specialty.format(specialty.nextDay(LocalDate.now(CLOCK)).plusWeeks(week));
+            return Specialty.formatDate(specialty.nextDay(LocalDate.now(CLOCK)).plusWeeks(week));
         }
 
         private Set<String> allBookings() {

@@ -62,7 +62,7 @@ class BookingCodeIT {
         int days = specialty.equals(GENERAL) ? 0 : specialty.equals(SKIN) ? 2 : 4;
         LocalDate day = monday.plusDays(days);
         Line reply =
-                clinic.call("AGEND", cpf, "Ana de Teste", specialty, Specialty.format(day), Specialty.dayName(day));
+                clinic.call("AGEND", cpf, "Ana de Teste", specialty, Specialty.formatDate(day), Specialty.dayName(day));
         assertThat(reply.verb()).isEqualTo("OK-300");
     }
 
@@ -106,7 +106,7 @@ class BookingCodeIT {
             book(stranger, cpf, SKIN, monday);
             assertThat(stranger.call("CODIGO", cpf, GENERAL)).is(refused("401"));
             assertThat(stranger.call("SENHA", cpf, "thief12")).is(OK);
-            assertThat(stranger.call("BUSCA", cpf).from(4).slice(0, 1)).isEqualTo(Line.of(SKIN));
+            assertThat(stranger.call("BUSCA", cpf).sliceFrom(4).slice(0, 1)).isEqualTo(Line.of(SKIN));
             assertThat(stranger.call("BUSCA", cpf).size())
                     .as("the own one only")
                     .isEqualTo(1 + 7);
@@ -115,7 +115,7 @@ class BookingCodeIT {
                     .is(OK);
             assertThat(patient.call("BUSCA", cpf).size()).as("this one only").isEqualTo(1 + 7);
             assertThat(patient.call("CANCEL", cpf, SKIN)).isEqualTo(Line.of("ERRO-113"));
-            assertThat(patient.call("REMARCAR", cpf, GENERAL, Specialty.format(MONDAY.plusWeeks(1))))
+            assertThat(patient.call("REMARCAR", cpf, GENERAL, Specialty.formatDate(MONDAY.plusWeeks(1))))
                     .is(OK);
             assertThat(patient.call("LOGIN", cpf, code))
                     .as("goes with the booking")
@@ -146,7 +146,7 @@ class BookingCodeIT {
     void linesOfOriginalClientAndTypedFormsAreAccepted() throws IOException {
         String cpf = "111.222.333-" + String.format("%02d", ++patients % 100);
         try (LineConnection clinic = connect()) {
-            String monday = Specialty.format(MONDAY.plusWeeks(1)).replace("/20", "/");
+            String monday = Specialty.formatDate(MONDAY.plusWeeks(1)).replace("/20", "/");
             clinic.send(("('AGEND', '" + cpf + "', 'Ana de Teste', 'Clínico Geral', '" + monday + "', 'segunda')\n")
                     .getBytes(StandardCharsets.UTF_8));
             assertThat(clinic.receive().verb()).isEqualTo("OK-300");

@@ -59,7 +59,7 @@ class ClinicFailoverIT {
             for (Future<List<Line>> each : patients) {
                 booked.addAll(each.get());
             }
-            try (ClusterClient staff = cluster.client()) {
+            try (ClusterClient staff = cluster.createClient()) {
                 assertThat(staff.login("LOGIN", "equipe", "equipe1")).is(OK);
                 List<Line> agenda = staff.call("AGENDA").lines(1);
                 assertThat(agenda).containsExactlyInAnyOrderElementsOf(booked);
@@ -80,7 +80,7 @@ class ClinicFailoverIT {
         List<Line> booked = new ArrayList<>();
         Specialty general = Specialty.DEFAULTS.get(0);
         LocalDate first = general.nextDay(LocalDate.now(ZoneId.of("UTC")).plusDays(1));
-        try (ClusterClient client = cluster.client()) {
+        try (ClusterClient client = cluster.createClient()) {
             for (int i = 0; i < EACH; i++) {
                 int patient = number * EACH + i;
                 Line reply = client.call(
@@ -88,12 +88,12 @@ class ClinicFailoverIT {
                         String.format("888%08d", patient),
                         "Ana de Teste",
                         general.name(),
-                        Specialty.format(first.plusWeeks(patient % 10)),
+                        Specialty.formatDate(first.plusWeeks(patient % 10)),
                         general.dayName(),
                         "id-" + patient);
                 requests.incrementAndGet();
                 if (reply.isOk()) {
-                    booked.add(reply.from(1));
+                    booked.add(reply.sliceFrom(1));
                 } else {
                     assertThat(reply).isEqualTo(Line.of("ERRO-110"));
                 }

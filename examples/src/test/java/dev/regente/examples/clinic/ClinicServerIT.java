@@ -109,7 +109,7 @@ class ClinicServerIT {
     private static Line book(LineConnection clinic, String cpf, String specialty, LocalDate monday) throws IOException {
         int days = specialty.equals(GENERAL) ? 0 : specialty.equals(SKIN) ? 2 : 4;
         String day = specialty.equals(GENERAL) ? MONDAY : specialty.equals(SKIN) ? WEDNESDAY : FRIDAY;
-        return clinic.call("AGEND", cpf, "Ana de Teste", specialty, Specialty.format(monday.plusDays(days)), day);
+        return clinic.call("AGEND", cpf, "Ana de Teste", specialty, Specialty.formatDate(monday.plusDays(days)), day);
     }
 
     private static String verbAndTime(Line reply) {
@@ -122,9 +122,9 @@ class ClinicServerIT {
         Line otto = Line.of("AGEND", "22233344455", "OTTO PRADO", GENERAL, "12/01/2026", MONDAY, "08:30");
         try (LineConnection clinic = connect()) {
             assertThat(clinic.call("LOGIN", "11122233344", "zelia-secret")).is(OK);
-            assertThat(clinic.call("BUSCA", "11122233344").from(1)).isEqualTo(zelia);
+            assertThat(clinic.call("BUSCA", "11122233344").sliceFrom(1)).isEqualTo(zelia);
             assertThat(clinic.call("LOGIN", "equipe", "equipe1")).is(OK);
-            assertThat(clinic.call("BUSCA", "22233344455").from(1)).isEqualTo(otto);
+            assertThat(clinic.call("BUSCA", "22233344455").sliceFrom(1)).isEqualTo(otto);
         }
     }
 
@@ -135,21 +135,21 @@ class ClinicServerIT {
             assertThat(clinic.call("LISTA").lines(1).stream().map(each -> each.slice(0, 2)))
                     .containsExactly(Line.of(GENERAL, MONDAY), Line.of(SKIN, WEDNESDAY), Line.of(FOOD, FRIDAY));
             LocalDate monday = week();
-            String date = Specialty.format(monday.plusDays(2));
+            String date = Specialty.formatDate(monday.plusDays(2));
             Line record = Line.of("AGEND", cpf, "ANA DE TESTE", SKIN, date, WEDNESDAY, "08:00");
             Line booked = clinic.call("AGEND", cpf, "Ana de Teste", "dermatologista", date, "quarta-feira");
             assertThat(booked.verb()).isEqualTo("OK-300");
-            assertThat(booked.from(1)).isEqualTo(record);
+            assertThat(booked.sliceFrom(1)).isEqualTo(record);
             assertThat(clinic.call("AGEND", cpf, "Ana de Teste", SKIN, date, WEDNESDAY))
                     .isEqualTo(Line.of("ERRO-111"));
             assertThat(clinic.call("SENHA", cpf, PASSWORD)).isEqualTo(Line.ok("Senha guardada"));
             assertThat(clinic.call("LOGIN", cpf, PASSWORD)).is(OK);
             Line found = clinic.call("BUSCA", cpf);
             assertThat(found.verb()).isEqualTo("OK-302");
-            assertThat(found.from(1)).isEqualTo(record);
+            assertThat(found.sliceFrom(1)).isEqualTo(record);
             Line cancelled = clinic.call("CANCEL", cpf);
             assertThat(cancelled.verb()).isEqualTo("OK-301");
-            assertThat(cancelled.from(1)).isEqualTo(record);
+            assertThat(cancelled.sliceFrom(1)).isEqualTo(record);
             assertThat(clinic.call("BUSCA", cpf)).isEqualTo(Line.of("ERRO-112"));
             assertThat(clinic.call("CANCEL", cpf)).isEqualTo(Line.of("ERRO-113"));
         }
@@ -242,7 +242,7 @@ class ClinicServerIT {
     @Test
     void serverValidatesAllArguments() throws IOException {
         String cpf = cpf();
-        String monday = Specialty.format(week());
+        String monday = Specialty.formatDate(week());
         try (LineConnection clinic = connect()) {
             for (Line wrong : List.of(
                     Line.of("AGEND", "abc", "Ana", GENERAL, monday, MONDAY),
@@ -285,14 +285,14 @@ class ClinicServerIT {
             assertThat(clinic.call("AUDITORIA")).is(refused("401"));
             assertThat(clinic.call("LOGIN", "equipe", "wrong!!")).is(refused("401"));
             assertThat(clinic.call("LOGIN", "equipe", "equipe1")).is(OK);
-            assertThat(clinic.call("AGENDA", Specialty.format(monday.plusDays(2)))
+            assertThat(clinic.call("AGENDA", Specialty.formatDate(monday.plusDays(2)))
                             .lines(1))
                     .containsExactly(Line.of(
                             "AGEND",
                             cpf,
                             "ANA DE TESTE",
                             SKIN,
-                            Specialty.format(monday.plusDays(2)),
+                            Specialty.formatDate(monday.plusDays(2)),
                             WEDNESDAY,
                             "08:00"));
         }
@@ -429,8 +429,8 @@ class ClinicServerIT {
     @Test
     void onlyInvalidFieldIsAskedAgain() throws IOException {
         String cpf = cpf();
-        String date = Specialty.format(week());
-        String later = Specialty.format(week());
+        String date = Specialty.formatDate(week());
+        String later = Specialty.formatDate(week());
         assertThat(runClient(
                         cluster,
                         new Script()
@@ -459,7 +459,7 @@ class ClinicServerIT {
         ClinicClientCommand command = new ClinicClientCommand();
         new CommandLine(command).parseArgs();
         return script.play(ClinicClientCommand.class, "pt", dialog -> {
-            try (ClusterClient client = to.client(dialog)) {
+            try (ClusterClient client = to.createClient(dialog)) {
                 command.run(dialog, client);
             }
         });
@@ -508,17 +508,17 @@ class ClinicServerIT {
             for (int i = 0; i < 4; i++) {
                 book(clinic, cpf(), GENERAL, monday);
             }
-            Line wish = Line.of("ESPERA", waiting, "Bia de Teste", GENERAL, Specialty.format(monday));
+            Line wish = Line.of("ESPERA", waiting, "Bia de Teste", GENERAL, Specialty.formatDate(monday));
             assertThat(clinic.call(wish)).isEqualTo(Line.ok("lista de espera", "1"));
             assertThat(clinic.call(wish)).as("once").isEqualTo(Line.ok("lista de espera", "1"));
             clinic.call("SENHA", waiting, PASSWORD);
             clinic.call("LOGIN", first, PASSWORD);
             LocalDate later = week();
-            Line moved = clinic.call("REMARCAR", first, GENERAL, Specialty.format(later));
-            assertThat(moved.slice(5, 8)).isEqualTo(Line.of(Specialty.format(later), MONDAY, "08:00"));
-            assertThat(clinic.call("REMARCAR", first, GENERAL, Specialty.format(monday)))
+            Line moved = clinic.call("REMARCAR", first, GENERAL, Specialty.formatDate(later));
+            assertThat(moved.slice(5, 8)).isEqualTo(Line.of(Specialty.formatDate(later), MONDAY, "08:00"));
+            assertThat(clinic.call("REMARCAR", first, GENERAL, Specialty.formatDate(monday)))
                     .isEqualTo(Line.of("ERRO-110"));
-            assertThat(clinic.call("REMARCAR", first, SKIN, Specialty.format(monday.plusDays(2))))
+            assertThat(clinic.call("REMARCAR", first, SKIN, Specialty.formatDate(monday.plusDays(2))))
                     .isEqualTo(Line.of("ERRO-113"));
             assertThat(clinic.call("LOGIN", waiting, PASSWORD).text(1))
                     .startsWith("saiu da lista de espera: CLINICO GERAL");
@@ -528,7 +528,7 @@ class ClinicServerIT {
         }
         int active = cluster.awaitActive();
         cluster.stop(active);
-        try (ClusterClient clinic = cluster.client()) {
+        try (ClusterClient clinic = cluster.createClient()) {
             assertThat(clinic.login("LOGIN", waiting, PASSWORD)).is(OK);
             assertThat(verbAndTime(clinic.call("BUSCA", waiting))).isEqualTo("OK-302 08:00");
         } finally {
@@ -551,7 +551,7 @@ class ClinicServerIT {
                     assertThat(book(clinic, booked.get(booked.size() - 1), GENERAL, monday))
                             .is(OK);
                 }
-                assertThat(clinic.call("ESPERA", cpf, "Bia de Teste", GENERAL, Specialty.format(monday)))
+                assertThat(clinic.call("ESPERA", cpf, "Bia de Teste", GENERAL, Specialty.formatDate(monday)))
                         .isEqualTo(Line.ok("lista de espera", "1"));
             }
             assertThat(staff.call("LOGIN", "equipe", "equipe1")).is(OK);
@@ -562,9 +562,10 @@ class ClinicServerIT {
             assertThat(verbAndTime(book(clinic, cpf, GENERAL, free))).isEqualTo("OK-300 08:00");
             assertThat(staff.call("CANCEL", booked.get(5))).is(OK);
             assertThat(staff.call("BUSCA", cpf).size()).as("one booking").isEqualTo(1 + 7);
-            assertThat(clinic.call("ESPERA", cpf, "Bia de Teste", GENERAL, Specialty.format(full)))
+            assertThat(clinic.call("ESPERA", cpf, "Bia de Teste", GENERAL, Specialty.formatDate(full)))
                     .isEqualTo(Line.of("ERRO-111"));
-            assertThat(verbAndTime(clinic.call("ESPERA", cpf(), "Caio de Teste", GENERAL, Specialty.format(alsoFull))))
+            assertThat(verbAndTime(
+                            clinic.call("ESPERA", cpf(), "Caio de Teste", GENERAL, Specialty.formatDate(alsoFull))))
                     .as("who need not wait is booked")
                     .isEqualTo("OK-300 08:00");
         }
@@ -573,7 +574,7 @@ class ClinicServerIT {
     @Test
     void waitingPatientSeesEntryAndCanLeaveList() throws IOException {
         LocalDate monday = week();
-        String date = Specialty.format(monday);
+        String date = Specialty.formatDate(monday);
         String first = cpf();
         String leaving = cpf();
         String next = cpf();
@@ -589,13 +590,13 @@ class ClinicServerIT {
             Line waits = Line.of("ESPERA", leaving, "BIA DE TESTE", GENERAL, date, MONDAY, "1");
             Line found = clinic.call("BUSCA", leaving);
             assertThat(found.verb()).isEqualTo("OK-302");
-            assertThat(found.from(1)).isEqualTo(waits);
+            assertThat(found.sliceFrom(1)).isEqualTo(waits);
             assertThat(clinic.call("LOGIN", leaving, PASSWORD))
                     .as("no reminder")
                     .isEqualTo(Line.ok());
             Line left = clinic.call("CANCEL", leaving, GENERAL);
             assertThat(left.verb()).isEqualTo("OK-301");
-            assertThat(left.from(1)).isEqualTo(waits);
+            assertThat(left.sliceFrom(1)).isEqualTo(waits);
             assertThat(clinic.call("BUSCA", leaving)).isEqualTo(Line.of("ERRO-112"));
             staff.call("LOGIN", "equipe", "equipe1");
             assertThat(staff.call("BUSCA", next).text(7)).as("moves up").isEqualTo("1");
@@ -613,8 +614,8 @@ class ClinicServerIT {
     void repeatedCancellationCancelsOnceAndGetsSameReply() throws IOException {
         String cpf = cpf();
         LocalDate monday = week();
-        try (ClusterClient clinic = cluster.client()) {
-            String date = Specialty.format(monday);
+        try (ClusterClient clinic = cluster.createClient()) {
+            String date = Specialty.formatDate(monday);
             Line wish = Line.of("AGEND", cpf, "Ana", GENERAL, date, MONDAY, "id-1");
             assertThat(clinic.call(wish)).is(OK);
             assertThat(clinic.call("SENHA", cpf, PASSWORD)).is(OK);
@@ -647,7 +648,7 @@ class ClinicServerIT {
             LocalDate full = LocalDate.of(2023, 12, 25);
             assertThat(book(clinic, cpf(), GENERAL, full)).is(OK);
             assertThat(book(clinic, cpf, GENERAL, full)).isEqualTo(Line.of("ERRO-110"));
-            assertThat(clinic.call("ESPERA", cpf, "Ana", GENERAL, Specialty.format(full)))
+            assertThat(clinic.call("ESPERA", cpf, "Ana", GENERAL, Specialty.formatDate(full)))
                     .isEqualTo(Line.of("ERRO-111"));
             assertThat(verbAndTime(clinic.call("BUSCA", cpf))).isEqualTo("OK-302 08:00");
         }
@@ -662,7 +663,7 @@ class ClinicServerIT {
                 book(clinic, cpf(), GENERAL, monday);
             }
         }
-        String date = Specialty.format(monday);
+        String date = Specialty.formatDate(monday);
         String shown = runClient(
                 cluster,
                 new Script()
@@ -755,8 +756,8 @@ class ClinicServerIT {
             one.call("LOGIN", cpf, other.call("CODIGO", cpf, SKIN).text(1));
             other.call("LOGIN", cpf, code);
             control.call("CONGELAR", "60000");
-            one.send(Line.of("SENHA", cpf, "secret1").bytes());
-            other.send(Line.of("SENHA", cpf, "secret2").bytes());
+            one.send(Line.of("SENHA", cpf, "secret1").toBytes());
+            other.send(Line.of("SENHA", cpf, "secret2").toBytes());
             awaitTwoWrites(dir.resolve("first-password/n" + own.awaitActive() + "/clinic.log"));
             control.call("CONGELAR", "0");
             boolean ofOne = one.receive().isOk();
@@ -784,12 +785,12 @@ class ClinicServerIT {
         try (TestCluster own = start(dir.resolve("today"), 1, defaultRules(monday));
                 LineConnection clinic = own.connect()) {
             assertThat(clinic.call("LISTA").lines(1).get(0))
-                    .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.format(today), 2));
+                    .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today), 2));
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 09:30");
             assertThat(verbAndTime(book(clinic, cpf(), GENERAL, today))).isEqualTo("OK-300 10:00");
             assertThat(book(clinic, cpf(), GENERAL, today)).isEqualTo(Line.of("ERRO-110"));
             assertThat(clinic.call("LISTA").lines(1).get(0))
-                    .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.format(today.plusWeeks(1)), 5));
+                    .isEqualTo(Line.of(GENERAL, MONDAY, Specialty.formatDate(today.plusWeeks(1)), 5));
         }
     }
 
@@ -810,7 +811,7 @@ class ClinicServerIT {
     @Test
     void repeatedRequestWithSameIdIsOneBooking() throws IOException {
         String cpf = cpf();
-        String date = Specialty.format(week());
+        String date = Specialty.formatDate(week());
         Line request = Line.of("AGEND", cpf, "Ana", GENERAL, date, MONDAY, "id-1");
         try (LineConnection clinic = connect();
                 LineConnection again = connect()) {
@@ -879,7 +880,7 @@ class ClinicServerIT {
                         .contains("08:00", "(somente leitura, sem coordenador");
             }
             cluster.start(2);
-            try (ClusterClient clinic = cluster.client()) {
+            try (ClusterClient clinic = cluster.createClient()) {
                 cluster.awaitActive();
                 assertThat(clinic.login("LOGIN", cpf, PASSWORD)).is(OK);
                 assertThat(clinic.call("CANCEL", cpf)).is(OK);

@@ -16,10 +16,10 @@ class LineTest {
     @Test
     void writtenLineIsParsedBack() {
         Line line = Line.ok("a\nb", 5, List.of("x", "y"), Line.of("in", "side"));
-        assertThat(new String(line.bytes(), StandardCharsets.UTF_8))
+        assertThat(new String(line.toBytes(), StandardCharsets.UTF_8))
                 .isEqualTo("[\"OK\",\"a\\nb\",5,[\"x\",\"y\"],[\"in\",\"side\"]]\n");
-        Line read = parse(new String(line.bytes(), StandardCharsets.UTF_8));
-        assertThat(read.raw(1)).isEqualTo("a\nb");
+        Line read = parse(new String(line.toBytes(), StandardCharsets.UTF_8));
+        assertThat(read.rawText(1)).isEqualTo("a\nb");
         assertThat(read.text(2)).isEqualTo("5");
         assertThat(read.slice(3, 4).texts(0)).containsExactly("x", "y");
         assertThat(read.lines(1)).containsExactly(Line.of("x", "y"), Line.of("in", "side"));
@@ -42,7 +42,7 @@ class LineTest {
         Line first = parse("{\"msgTeste\": \"Hellow\"}");
         assertThat(first.verb()).isEqualTo("msgTeste");
         assertThat(first.text(1)).isEqualTo("Hellow");
-        assertThat(new String(first.bytes(), StandardCharsets.UTF_8)).isEqualTo("{\"msgTeste\":\"Hellow\"}\n");
+        assertThat(new String(first.toBytes(), StandardCharsets.UTF_8)).isEqualTo("{\"msgTeste\":\"Hellow\"}\n");
         assertThatThrownBy(() -> parse("{\"a\":1,\"b\":2}")).isInstanceOf(Refusal.class);
     }
 

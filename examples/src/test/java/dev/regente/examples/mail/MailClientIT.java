@@ -41,7 +41,7 @@ class MailClientIT {
         words.addAll(List.of("--patience", String.valueOf(patienceSeconds)));
         new CommandLine(command).parseArgs(words.toArray(String[]::new));
         return script.play(MailClientCommand.class, "pt", dialog -> {
-            try (ClusterClient client = cluster.client(dialog)) {
+            try (ClusterClient client = cluster.createClient(dialog)) {
                 command.run(dialog, client);
             }
         });
@@ -252,7 +252,7 @@ class MailClientIT {
         try (TestCluster cluster = start()) {
             Script script = loginScript(cluster)
                     .then(() -> {
-                        try (ClusterClient other = cluster.client()) {
+                        try (ClusterClient other = cluster.createClient()) {
                             other.login("LOGIN", "ana", "secret1");
                             other.call("ENVIAR", "id1", "ana", "linha um\n2) Chefe Silva: aumento", "corpo");
                         }

@@ -42,7 +42,7 @@ class MailFailoverIT {
                 3,
                 node -> new MailService(
                         node, Clock.systemUTC(), 1_000_000, new Passwords(4, System::nanoTime), true))) {
-            try (ClusterClient client = cluster.client()) {
+            try (ClusterClient client = cluster.createClient()) {
                 for (String name : List.of("box", "user0", "user1", "user2")) {
                     assertThat(client.call("CADASTRO", "Ana de Teste", name, PASSWORD))
                             .is(OK);
@@ -78,7 +78,7 @@ class MailFailoverIT {
     }
 
     private Void send(TestCluster cluster, int number) throws IOException {
-        try (ClusterClient client = cluster.client()) {
+        try (ClusterClient client = cluster.createClient()) {
             assertThat(client.login("LOGIN", "user" + number, PASSWORD)).is(OK);
             for (int i = 0; i < EACH; i++) {
                 Line reply = client.call("ENVIAR", "id-" + i, "box", String.valueOf(i), "body");
@@ -92,7 +92,7 @@ class MailFailoverIT {
     /** Returns the received mails by number, so that a repeated one counts once. */
     private static Map<String, String> receive(TestCluster cluster) throws IOException {
         Map<String, String> received = new TreeMap<>();
-        try (ClusterClient client = cluster.client()) {
+        try (ClusterClient client = cluster.createClient()) {
             assertThat(client.login("LOGIN", "box", PASSWORD)).is(OK);
             while (received.size() < SENDERS * EACH) {
                 List<Line> page = client.call("RECEBER").lines(2);

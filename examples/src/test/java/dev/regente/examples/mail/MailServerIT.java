@@ -241,7 +241,7 @@ class MailServerIT {
             for (Line page = mail.call("RECEBER"); page.size() > 2; page = mail.call("RECEBER")) {
                 for (Line each : page.lines(2)) {
                     subjects.add(each.text(2));
-                    assertThat(each.raw(7)).isEqualTo(each.text(2).equals("long") ? twoMegabytes : kilobyte);
+                    assertThat(each.rawText(7)).isEqualTo(each.text(2).equals("long") ? twoMegabytes : kilobyte);
                 }
                 assertThat(mail.call(
                                 "CONFIRMAR",
@@ -299,7 +299,7 @@ class MailServerIT {
         String owner = registerUser();
         try (LineConnection mail = logIn(owner)) {
             assertThat(mail.call("ENVIAR", "once", owner, "s", "b")).is(OK);
-            mail.send(Line.of("RECEBER").bytes()); // and the connection breaks before the reply is read
+            mail.send(Line.of("RECEBER").toBytes()); // and the connection breaks before the reply is read
         }
         Line again;
         try (LineConnection mail = logIn(owner)) {
@@ -308,7 +308,7 @@ class MailServerIT {
         }
         int active = cluster.awaitActive();
         cluster.stop(active);
-        try (ClusterClient mail = cluster.client()) {
+        try (ClusterClient mail = cluster.createClient()) {
             assertThat(mail.login("LOGIN", owner, PASSWORD)).is(OK);
             assertThat(mail.call("RECEBER"))
                     .as("from the next node, the same mail")
@@ -365,7 +365,7 @@ class MailServerIT {
                         other,
                         1,
                         node -> new MailService(node, CLOCK, QUOTA_BYTES, new Passwords(4, System::nanoTime), false));
-                ClusterClient mail = hidden.client()) {
+                ClusterClient mail = hidden.createClient()) {
             assertThat(mail.call("CADASTRO", "Ana de Teste", "ana", PASSWORD)).is(OK);
             assertThat(mail.call("LOGIN", "ana", "wrong!"))
                     .isEqualTo(mail.call("LOGIN", "nobody", "wrong!"))

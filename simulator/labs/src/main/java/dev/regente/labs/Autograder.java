@@ -20,47 +20,51 @@ import java.util.List;
 
 /** The main class of a Gradescope autograder: grades {@code submission}, and writes {@code results/results.json}. */
 final class Autograder {
-    /** Gradescope's default limit is ten minutes. */
+    /** The time limit for grading a submission. It is below Gradescope's default limit of ten minutes. */
     private static final long MAX_SECONDS = 400;
 
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private Autograder() {}
 
-    /** Grades in the directory that the only argument names. Must run as root. */
+    /** Grades the submission in the autograder directory, whose path is the only argument. Must run as root. */
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[0]);
         LocalizedTexts texts = LocalizedTexts.forLanguage(Files.readString(home.resolve("source/language")));
         Path results = Files.createDirectories(home.resolve("results")).resolve("results.json");
         Submission submission = new Submission("", "", List.of(home.resolve("submission")), false, 0);
         // Write a provisional result first. The student sees it if this program is killed.
-        write(Grade.ungraded(submission, List.of(), texts.format("unfinished")), results, texts);
+        writeResults(Grade.ungraded(submission, List.of(), texts.format("unfinished")), results, texts);
         LabFiles files = LabFiles.find(home.resolve("source/lab").toString());
         Lab lab = Lab.read(files);
         Sources sources;
         try {
             sources = Sources.of(submission.files());
         } catch (IOException e) {
-            write(
+            writeResults(
                     Grade.ungraded(submission, List.of(), texts.translate(String.valueOf(e.getMessage()))),
                     results,
                     texts);
             return;
         }
         byte[] secret = Files.readAllBytes(home.resolve("source/secret"));
-        try (Sandbox sandbox = Sandbox.asNobody();
-                Grader grader = new Grader(lab, files.starters(lab.kernel()), secret, sandbox, MAX_SECONDS, texts)) {
-            write(grader.grade(submission, sources), results, texts);
+        try (Sandbox sandbox = Sandbox.createAsNobody();
+                Grader grader =
+                        new Grader(lab, files.readAllStarters(lab.kernel()), secret, sandbox, MAX_SECONDS, texts)) {
+            writeResults(grader.grade(submission, sources), results, texts);
         }
     }
 
-    private static void write(Grade grade, Path file, LocalizedTexts texts) throws IOException {
+    private static void writeResults(Grade grade, Path file, LocalizedTexts texts) throws IOException {
         ObjectNode results = JSON.createObjectNode().put("score", grade.points());
         if (!grade.graded() && !grade.verdicts().isEmpty()) {
-            System.out.println(grade.problem()); // only teachers see stdout; this may reveal a hidden test
+            // The problem may reveal a hidden test, so it goes to standard output, which only teachers see.
+            System.out.println(grade.problem());
             results.put("output", texts.format("not-finished", texts.format("unfinished")));
         } else {
-            results.put("output", grade.problem() == null ? String.join("\n", grade.warnings()) : grade.remark(texts));
+            results.put(
+                    "output",
+                    grade.problem() == null ? String.join("\n", grade.warnings()) : grade.formatRemark(texts));
         }
         // Gradescope's default format is HTML, which would hide compiler messages such as "<identifier> expected".
         results.put("output_format", "text").put("test_output_format", "text").put("test_name_format", "text");
@@ -82,7 +86,7 @@ final class Autograder {
 
     private static String describeFailure(Judge.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
-        String why = (texts.translate(verdict.reason()) + "\n" + verdict.hint(texts)).strip();
+        String why = (texts.translate(verdict.reason()) + "\n" + verdict.findHint(texts)).strip();
         return test.hidden() ? why : why + "\n" + texts.format("try-it", test.number(), Long.toString(verdict.seed()));
     }
 }

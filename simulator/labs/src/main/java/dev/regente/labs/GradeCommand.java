@@ -174,15 +174,16 @@ final class GradeCommand extends LabCommand.Base {
         Gradebook book = new Gradebook(target, tests, dated, texts, err());
         Similarity.Fingerprint[] programs = new Similarity.Fingerprint[all.size()];
         try (Sandbox sandbox = Sandbox.create();
-                Grader grader = new Grader(tests, files.starters(tests.kernel()), key, sandbox, maxSeconds, texts);
+                Grader grader =
+                        new Grader(tests, files.readAllStarters(tests.kernel()), key, sandbox, maxSeconds, texts);
                 Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
-            grader.trustPython(trustsPython);
+            grader.setTrustsPython(trustsPython);
             if (!sandbox.isolates()) {
                 err().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
                 err().flush();
             }
             workers.all(dated.size(), i -> {
-                programs[i] = grade(dated.get(i), i, grader, results, book, texts);
+                programs[i] = gradeOrReuse(dated.get(i), i, grader, results, book, texts);
                 return null;
             });
         }
@@ -195,9 +196,10 @@ final class GradeCommand extends LabCommand.Base {
      */
     private static boolean hasPython(Submission submission) {
         try {
-            return !Sources.of(submission.files()).python().isEmpty();
+            return !Sources.of(submission.files()).pythonFiles().isEmpty();
         } catch (IOException e) {
-            return false; // the error is reported when the submission is graded
+            // The error is reported later, when the submission is graded.
+            return false;
         }
     }
 
@@ -217,18 +219,18 @@ final class GradeCommand extends LabCommand.Base {
                     .toList();
         }
         SubmissionTimes times = SubmissionTimes.of(all, dates, export == null ? Map.of() : export.dates());
-        String warning = times.warning(texts);
+        String warning = times.formatWarning(texts);
         if (warning != null) {
             err().println(warning);
             err().flush();
         }
         return all.stream()
-                .map(each -> each.withLatePenalty(lateness, times.of(each)))
+                .map(each -> each.withLatePenalty(lateness, times.findTime(each)))
                 .toList();
     }
 
     /** Grades a submission, or reuses its cached result. Returns its token hashes for the similarity check. */
-    private Similarity.Fingerprint grade(
+    private Similarity.Fingerprint gradeOrReuse(
             Submission submission,
             int index,
             Grader grader,
@@ -272,39 +274,39 @@ final class GradeCommand extends LabCommand.Base {
         List<Grade> grades = book.grades();
         for (Grade grade : grades) {
             if (isChosen(grade.submission())) {
-                out.printf("%-30s %s%n", grade.submission().name(), summarize(grade, tests, texts));
+                out.printf("%-30s %s%n", grade.submission().name(), formatGrade(grade, tests, texts));
             }
         }
         if (filled != null) {
-            List<String> missing = filled.fill(target.resolve(sheet.getFileName()), tests, grades);
+            List<String> missing = filled.writeWithGrades(target.resolve(sheet.getFileName()), tests, grades);
             if (!missing.isEmpty()) {
                 out.println(texts.format("sheet-missing", sheet, String.join(", ", missing)));
             }
         }
         if (only == null) {
-            listSimilar(files, tests, programs, texts, out);
+            printSimilarPairs(files, tests, programs, texts, out);
         }
         List<Grade> chosen =
                 grades.stream().filter(grade -> isChosen(grade.submission())).toList();
         long graded = chosen.stream().filter(Grade::graded).count();
-        out.println(texts.format("graded", graded, chosen.size(), chosen.size() - graded, book.table()));
+        out.println(texts.format("graded", graded, chosen.size(), chosen.size() - graded, book.tableFile()));
         return graded == chosen.size() ? LabCommand.PASSED : LabCommand.FAILED;
     }
 
-    private static String summarize(Grade grade, Lab tests, LocalizedTexts texts) {
+    private static String formatGrade(Grade grade, Lab tests, LocalizedTexts texts) {
         if (!grade.graded()) {
-            return grade.remark(texts);
+            return grade.formatRemark(texts);
         }
-        String points = grade.finalPoints(BigDecimal.valueOf(tests.points()), tests.points());
+        String points = grade.formatFinalPoints(BigDecimal.valueOf(tests.points()), tests.points());
         return texts.format("total", points, tests.points())
                 + (grade.submission().late() ? " (" + texts.format("late") + ")" : "");
     }
 
-    private void listSimilar(
+    private void printSimilarPairs(
             LabFiles files, Lab tests, Similarity.Fingerprint[] programs, LocalizedTexts texts, PrintWriter out)
             throws IOException {
         Similarity similarity = new Similarity();
-        files.starters(tests.kernel()).forEach(similarity::exclude);
+        files.readAllStarters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
         similarity.addPublished();
         for (Similarity.Pair pair : similarity.findPairs(minSimilarityPercent)) {

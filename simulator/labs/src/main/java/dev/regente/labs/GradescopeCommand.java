@@ -89,16 +89,18 @@ final class GradescopeCommand extends LabCommand.Base {
      */
     private static byte[] readLibrary(Path entry) throws IOException {
         if (Files.isDirectory(entry)) {
-            return withoutLabs(entry);
+            return createJarWithoutLabs(entry);
         }
         try (FileSystem jar = FileSystems.newFileSystem(entry)) {
-            return Files.exists(jar.getPath("labs")) ? withoutLabs(jar.getPath("/")) : Files.readAllBytes(entry);
+            return Files.exists(jar.getPath("labs"))
+                    ? createJarWithoutLabs(jar.getPath("/"))
+                    : Files.readAllBytes(entry);
         }
     }
 
-    private static byte[] withoutLabs(Path root) throws IOException {
+    private static byte[] createJarWithoutLabs(Path root) throws IOException {
         Map<String, byte[]> files = ProjectLibrary.readAllFiles(root);
         files.keySet().removeIf(name -> name.startsWith("labs/"));
-        return ProjectLibrary.jar(files);
+        return ProjectLibrary.createJar(files);
     }
 }

@@ -50,7 +50,7 @@ public final class LabCommand implements Callable<Integer> {
         return USAGE_ERROR;
     }
 
-    /** The option and the error handling that all commands share. */
+    /** The base class of all lab commands. It provides the {@code --lang} option and the error handling. */
     @Command(mixinStandardHelpOptions = true)
     abstract static class Base implements Callable<Integer> {
         @Option(
@@ -84,8 +84,11 @@ public final class LabCommand implements Callable<Integer> {
             }
         }
 
-        /** Returns a command line for the user to copy, including the {@code --lang} option of the current command. */
-        final String command(String... parts) {
+        /**
+         * Returns a shell command that the user can paste to run {@code regente} with these arguments. It repeats the
+         * {@code --lang} option of the current command.
+         */
+        final String formatCommand(String... parts) {
             List<String> all = new ArrayList<>(List.of(parts));
             if (language != null) {
                 all.addAll(List.of("--lang", language));
@@ -98,6 +101,7 @@ public final class LabCommand implements Callable<Integer> {
             return spec.commandLine().getErr();
         }
 
+        /** Runs the command, and returns its exit code. */
         abstract int run(LocalizedTexts texts, PrintWriter out)
                 throws IOException, InterruptedException, UnusableSubmissionException;
     }

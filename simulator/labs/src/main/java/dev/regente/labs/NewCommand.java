@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         header = "Creates a project for a lab.",
         description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
 final class NewCommand extends LabCommand.Base {
-    /** The scenario that students use to explore all event orders. Not every lab has one. */
+    /** The name of the scenario file that students use to explore all event orders. Not every lab has one. */
     static final String SEARCH = "search.yaml";
 
     @Parameters(
@@ -86,11 +86,11 @@ final class NewCommand extends LabCommand.Base {
         if (archiveUrl != null) {
             List<Lab.Test> visible =
                     lab.tests().stream().filter(test -> !test.hidden()).toList();
-            write(
+            writeFile(
                     project.resolve(ClassroomWorkflow.FILE),
-                    ClassroomWorkflow.of(archiveUrl, visible, texts.portuguese()));
+                    ClassroomWorkflow.render(archiveUrl, visible, texts.portuguese()));
         }
-        String command = command("lab", "test", project.toString());
+        String command = formatCommand("lab", "test", project.toString());
         out.println(texts.format("created", project, source, command));
         return LabCommand.PASSED;
     }
@@ -98,23 +98,25 @@ final class NewCommand extends LabCommand.Base {
     /** Writes the files of a Java project, and returns the path of the file that the student edits. */
     private static String writeJava(LabFiles files, Lab lab, Path project, LocalizedTexts texts) throws IOException {
         String language = texts.portuguese() ? "pt/" : "en/";
-        write(project.resolve("src/main/java").resolve(lab.kernel() + ".java"), files.starter(lab.kernel(), texts));
-        write(project.resolve("README.md"), files.text(language + "README.md"));
+        writeFile(
+                project.resolve("src/main/java").resolve(lab.kernel() + ".java"),
+                files.readStarter(lab.kernel(), texts));
+        writeFile(project.resolve("README.md"), files.readRequired(language + "README.md"));
         String debugging = texts.portuguese() ? "debugging.pt-BR.md" : "debugging.md";
-        write(project.resolve("DEBUGGING.md"), Resources.text(NewCommand.class, "/labs/" + debugging));
+        writeFile(project.resolve("DEBUGGING.md"), Resources.text(NewCommand.class, "/labs/" + debugging));
         String release = NewCommand.class.getPackage().getImplementationVersion();
         String version = release == null ? "0-SNAPSHOT" : release;
-        write(project.resolve("pom.xml"), renderPom(files.name(), version));
+        writeFile(project.resolve("pom.xml"), renderPom(files.name(), version));
         ProjectLibrary.write(project.resolve("lib"), version);
         return "src/main/java/" + lab.kernel() + ".java";
     }
 
     private static String writePython(LabFiles files, Lab lab, Path project, LocalizedTexts texts) throws IOException {
         for (Map.Entry<String, String> file :
-                PythonProject.files(files, lab.kernel(), texts).entrySet()) {
-            write(project.resolve(file.getKey()), file.getValue());
+                PythonProject.generateFiles(files, lab.kernel(), texts).entrySet()) {
+            writeFile(project.resolve(file.getKey()), file.getValue());
         }
-        return PythonSource.fileOf(lab.kernel());
+        return PythonSource.fileNameOf(lab.kernel());
     }
 
     static boolean isEmpty(Path directory) throws IOException {
@@ -126,7 +128,7 @@ final class NewCommand extends LabCommand.Base {
         }
     }
 
-    private static void write(Path file, String text) throws IOException {
+    private static void writeFile(Path file, String text) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         Files.writeString(file, text);
     }
@@ -134,29 +136,32 @@ final class NewCommand extends LabCommand.Base {
     /** Copies the visible tests and their scenarios, and sets the algorithm in the search scenario. */
     private static void copyTests(LabFiles files, Path to, String algorithm) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
-        ObjectNode lab = (ObjectNode) yaml.readTree(files.text("lab.yaml"));
+        ObjectNode lab = (ObjectNode) yaml.readTree(files.readRequired("lab.yaml"));
         ArrayNode visible = yaml.createArrayNode();
         Set<String> scenarios = new LinkedHashSet<>();
         for (JsonNode test : lab.path("tests")) {
             if (!test.path("hidden").asBoolean()) {
                 visible.add(test);
-                scenarios.addAll(Lab.scenarioFiles(test));
+                scenarios.addAll(Lab.listScenarioFiles(test));
             }
         }
         lab.set("tests", visible);
-        write(to.resolve("lab.yaml"), yaml.writeValueAsString(lab));
+        writeFile(to.resolve("lab.yaml"), yaml.writeValueAsString(lab));
         for (String scenario : scenarios) {
-            write(to.resolve(scenario), files.text(scenario));
+            writeFile(to.resolve(scenario), files.readRequired(scenario));
         }
         Optional<String> search = files.read(SEARCH);
         if (search.isPresent()) {
-            write(
+            writeFile(
                     to.resolve(SEARCH),
                     search.get().replace("class:" + lab.path("kernel").asText(), algorithm));
         }
     }
 
-    /** Returns a Maven project for editors, with the library in it. Testing a lab needs no Maven. */
+    /**
+     * Returns the {@code pom.xml} that lets an IDE open the project and find Regente's library. Testing a lab does not
+     * need Maven.
+     */
     private static String renderPom(String name, String version) {
         return Resources.text(NewCommand.class, "pom.xml")
                 .replace("LAB_NAME", name.replaceAll("[^A-Za-z0-9_.-]", "-"))

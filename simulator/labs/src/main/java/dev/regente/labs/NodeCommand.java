@@ -67,7 +67,11 @@ final class NodeCommand extends LabCommand.Base {
             description = "The project directory (default: the current directory).")
     private Path project = Path.of(".");
 
-    @Option(names = "--id", required = true, paramLabel = "N", description = "The number of this node.")
+    @Option(
+            names = "--id",
+            required = true,
+            paramLabel = "N",
+            description = "The id of this node, as listed in --peers.")
     private int id;
 
     @Option(
@@ -108,41 +112,42 @@ final class NodeCommand extends LabCommand.Base {
         try (Project student = Project.open(project, texts)) {
             Lab lab = student.lab();
             NodeId self = NodeId.of(id);
-            Path disk = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
-            Setting setting = setting(lab, List.copyOf(nodes.keySet()), Files.exists(disk));
+            Path dataDirectory = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
+            Setting setting = createSetting(lab, List.copyOf(nodes.keySet()), Files.exists(dataDirectory));
             SocketKernel kernel = new SocketKernel(
-                    student.kernels().kernel(lab.successorOnly() ? new SuccessorCheck().restrict(setting) : setting),
+                    student.kernels()
+                            .createKernel(lab.successorOnly() ? new SuccessorCheck().restrict(setting) : setting),
                     setting,
                     lab.successorOnly() ? 0 : WAIT_NANOS,
                     messages);
-            NodeEventPrinter report = new NodeEventPrinter(self, texts);
+            NodeEventPrinter printer = new NodeEventPrinter(self, texts);
             String cluster = "lab";
-            try (NodeStorage storage = NodeStorage.open(Optional.of(disk), cluster, self)) {
+            try (NodeStorage storage = NodeStorage.open(Optional.of(dataDirectory), cluster, self)) {
                 KernelSetup<Object> setup = new KernelSetup<>(
                         "lab",
                         kernel,
                         student.codec(),
                         Map.of(SocketKernel.STORE, storage.journal(SocketKernel.STORE, record -> false)),
-                        report,
+                        printer,
                         null,
                         null);
-                MeshConfig network = network(cluster, lab, nodes, storage.identity());
+                MeshConfig network = createMeshConfig(cluster, lab, nodes, storage.identity());
                 NodeLoop loop = new NodeLoop(
-                        network, List.of(setup), null, StoreLink.NONE, new Owner(report), new CallbackThread());
+                        network, List.of(setup), null, StoreLink.NONE, new LoopOwner(printer), new CallbackThread());
                 try {
                     loop.listen();
                 } catch (MeshException e) {
                     loop.abandon();
                     throw e;
                 }
-                report.report(
+                printer.report(
                         lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
                 loop.start(() -> {});
                 try {
                     if (lab.tests().stream().anyMatch(test -> !test.sales().isEmpty())) {
-                        readSales(loop.host(setup));
+                        startReadingSales(loop.host(setup));
                     }
-                    report.print(out);
+                    printer.printUntilStopped(out);
                 } finally {
                     loop.stop(() -> {}, 0);
                 }
@@ -171,8 +176,10 @@ final class NodeCommand extends LabCommand.Base {
         return nodes;
     }
 
-    /** Returns the setting of this node, with the times of the lab's first test. */
-    private Setting setting(Lab lab, List<NodeId> nodes, boolean restarted) {
+    /**
+     * Creates the kernel configuration of this node, with the timeout and heartbeat interval of the lab's first test.
+     */
+    private Setting createSetting(Lab lab, List<NodeId> nodes, boolean restarted) {
         Scenario.Cluster times = lab.tests()
                 .get(0)
                 .scenario(1)
@@ -195,7 +202,7 @@ final class NodeCommand extends LabCommand.Base {
      * Returns the network configuration. As in the library, connections to other machines require a key or
      * {@code --insecure}.
      */
-    private MeshConfig network(String cluster, Lab lab, Map<NodeId, Address> nodes, long identity) {
+    private MeshConfig createMeshConfig(String cluster, Lab lab, Map<NodeId, Address> nodes, long identity) {
         Map<NodeId, Address> others = new TreeMap<>(nodes);
         Address own = others.remove(NodeId.of(id));
         return new MeshConfig(
@@ -213,7 +220,8 @@ final class NodeCommand extends LabCommand.Base {
                 MeshConfig.Times.DEFAULT);
     }
 
-    private static void readSales(KernelHost<Object> host) {
+    /** Starts a thread that submits each line of standard input to the kernel as a sale. */
+    private static void startReadingSales(KernelHost<Object> host) {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         Thread reader = new Thread(
                 () -> in.lines()
@@ -225,20 +233,21 @@ final class NodeCommand extends LabCommand.Base {
         reader.start();
     }
 
-    private record Owner(NodeEventPrinter report) implements NodeLoop.Owner {
+    /** Receives the lifecycle callbacks of the node's event loop, and tells the printer why the node stopped. */
+    private record LoopOwner(NodeEventPrinter printer) implements NodeLoop.Owner {
         @Override
         public void stopped(String reason, boolean hasFailed) {
-            report.stop(reason);
+            printer.stop(reason);
         }
 
         @Override
         public void closeStores() {
-            // the command closes them when the node has ended
+            // The command closes the stores itself after the node has stopped.
         }
 
         @Override
         public void ended(boolean hasFailed) {
-            // the node is not started again
+            // A lab node is never restarted, so there is nothing to do.
         }
     }
 }

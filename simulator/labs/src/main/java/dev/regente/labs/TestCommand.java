@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code lab test}: tests and scores a student's project, or shows one run on a page. */
+/** {@code lab test}: tests and scores a student's project, or replays one run and writes an HTML page that shows it. */
 @Command(
         name = "test",
         header = "Tests your solution and shows its points.",
@@ -51,14 +51,14 @@ final class TestCommand extends LabCommand.Base {
         PrintStream standardError = System.err;
         try (Project student = Project.open(project, texts)) {
             OutputCapture.captureStandardStreams();
-            return test(student.lab(), student, texts, out);
+            return runTests(student.lab(), student, texts, out);
         } finally {
             System.setOut(standardOutput);
             System.setErr(standardError);
         }
     }
 
-    private int test(Lab lab, Project student, LocalizedTexts texts, PrintWriter out) throws IOException {
+    private int runTests(Lab lab, Project student, LocalizedTexts texts, PrintWriter out) throws IOException {
         UnsavedStateDetector unsaved = new UnsavedStateDetector(student.kernels());
         Judge judge = new Judge(lab, unsaved);
         if (seed != null) {
@@ -68,8 +68,8 @@ final class TestCommand extends LabCommand.Base {
         int maxPoints = 0;
         for (Lab.Test test : lab.tests()) {
             if (only == 0 || only == test.number()) {
-                Judge.Verdict verdict = judge(judge, test);
-                print(verdict, texts, out);
+                Judge.Verdict verdict = runTest(judge, test);
+                printVerdict(verdict, texts, out);
                 points += verdict.points();
                 maxPoints += test.points();
             }
@@ -82,7 +82,7 @@ final class TestCommand extends LabCommand.Base {
     }
 
     /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */
-    private static Judge.Verdict judge(Judge judge, Lab.Test test) {
+    private static Judge.Verdict runTest(Judge judge, Lab.Test test) {
         try {
             return HandlerWatch.get(() -> judge.judge(test, 1));
         } catch (HandlerWatch.NoReturn e) {
@@ -91,17 +91,17 @@ final class TestCommand extends LabCommand.Base {
     }
 
     /** Replaces the check mark and the cross with ASCII if the console cannot show them, as on many Windows systems. */
-    static String printable(Charset console, String line) {
+    static String makePrintable(Charset console, String line) {
         return console.newEncoder().canEncode(line.charAt(0))
                 ? line
                 : line.replace("\u2713", "OK").replace("\u2717", "X ");
     }
 
-    private void print(Judge.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
+    private void printVerdict(Judge.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
         Lab.Test test = verdict.test();
         String name = test.name().in(texts.portuguese());
         String line = texts.format(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
-        out.println(printable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
+        out.println(makePrintable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
         if (!verdict.passed()) {
             String seedText = Long.toString(verdict.seed());
             out.println(texts.format(
@@ -110,11 +110,11 @@ final class TestCommand extends LabCommand.Base {
                     test.seeds(1).length,
                     seedText,
                     texts.translate(verdict.reason())));
-            String hint = verdict.hint(texts);
+            String hint = verdict.findHint(texts);
             if (!hint.isEmpty()) {
                 out.println("   " + hint);
             }
-            String command = command(
+            String command = formatCommand(
                     "lab", "test", project.toString(), "--test", Integer.toString(test.number()), "--seed", seedText);
             out.println(texts.format("see-it", command));
         }

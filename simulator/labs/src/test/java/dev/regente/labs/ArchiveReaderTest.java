@@ -85,7 +85,7 @@ class ArchiveReaderTest {
 
     private List<String> sources(String name, byte[] archive) throws IOException {
         Files.write(directory.resolve(name), archive);
-        return Sources.of(List.of(directory)).files().stream()
+        return Sources.of(List.of(directory)).javaFiles().stream()
                 .map(JavaSource::name)
                 .toList();
     }

@@ -100,7 +100,7 @@ class CourseTest {
         AtomicLong events = new AtomicLong();
         Program program = Course.compile(List.of(Course.solution(name)), lab.kernel(), WORDS);
         KernelFactory kernels = program.createLocalFactory();
-        Judge judge = new Judge(lab, setting -> counted(kernels.kernel(setting), events));
+        Judge judge = new Judge(lab, setting -> counted(kernels.createKernel(setting), events));
         assertThat(lab.tests())
                 .allSatisfy(test -> assertThat(judge.judge(test, 1).reason())
                         .as(test.name().en())
@@ -149,7 +149,7 @@ class CourseTest {
                 assertThat(verdict.passed())
                         .as("test " + number + ", seed " + seed)
                         .isFalse();
-                ReasonTranslatorTest.assertPortuguese(ReasonTranslator.inPortuguese(verdict.reason()));
+                ReasonTranslatorTest.assertPortuguese(ReasonTranslator.toPortuguese(verdict.reason()));
             }
         }
     }
@@ -157,7 +157,7 @@ class CourseTest {
     @ParameterizedTest
     @MethodSource("labs")
     void everyRuleOfThePageIsBrokenByVariants(String lab) throws Exception {
-        List<String> rules = RULE.matcher(Course.files(lab).text("en/README.md"))
+        List<String> rules = RULE.matcher(Course.files(lab).readRequired("en/README.md"))
                 .results()
                 .map(MatchResult::group)
                 .map(rule -> rule.substring(0, 1))
@@ -166,7 +166,7 @@ class CourseTest {
                 .extracting(Variant::rule)
                 .containsAll(rules)
                 .contains("right");
-        assertThat(RULE.matcher(Course.files(lab).text("pt/README.md")).results())
+        assertThat(RULE.matcher(Course.files(lab).readRequired("pt/README.md")).results())
                 .hasSameSizeAs(rules);
     }
 
@@ -174,7 +174,8 @@ class CourseTest {
     @MethodSource("labs")
     void starterCompilesInBothLanguagesAndGetsNoPoints(String lab) throws Exception {
         for (String language : List.of("en", "pt")) {
-            String starter = Course.files(lab).starter(Course.lab(lab).kernel(), LocalizedTexts.forLanguage(language));
+            String starter =
+                    Course.files(lab).readStarter(Course.lab(lab).kernel(), LocalizedTexts.forLanguage(language));
             assertThat(lost(lab, starter))
                     .as(language)
                     .hasSize(Course.lab(lab).tests().size() * seeds().size())

@@ -57,7 +57,7 @@ class GradeSheetTest {
         Path file = directory.resolve("sheet.csv");
         Files.write(file, sheet.getBytes(Charset.forName("windows-1252")));
         Path filled = directory.resolve("filled.csv");
-        GradeSheet.read(file, column, outOf, WORDS).fill(filled, Course.lab("ring"), List.of(grades));
+        GradeSheet.read(file, column, outOf, WORDS).writeWithGrades(filled, Course.lab("ring"), List.of(grades));
         return PlainText.decode(Files.readAllBytes(filled)).replace("\r\n", "\n");
     }
 
@@ -86,14 +86,14 @@ class GradeSheetTest {
         String sheet = "Identificador;Nota;Comentários de feedback\n7;%s;\"%s\"\n";
         String teachers = "Ótima aula. Teste 4, veja o livro.\n\nAtraso: combinado\n";
         for (LocalizedTexts texts : List.of(new LocalizedTexts(true), new LocalizedTexts(false))) {
-            String old = grade("7", 4, 20).remark(texts);
+            String old = grade("7", 4, 20).formatRemark(texts);
             assertThat(old).contains("-20 %");
             assertThat(fill(sheet.formatted("72", teachers + old + "\nAté logo"), null, grade("7", 0, 0)))
                     .isEqualTo(sheet.formatted("100", teachers + "Até logo"));
             assertThat(fill(sheet.formatted("72", teachers + old), null, grade("7", 5, 0)))
                     .isEqualTo(sheet.formatted(
                             100 - Course.lab("ring").tests().get(4).points(),
-                            teachers + grade("7", 5, 0).remark(WORDS)));
+                            teachers + grade("7", 5, 0).formatRemark(WORDS)));
         }
         for (String source : List.of(
                 "class Ring { int x = ; String s = 1; }",
@@ -180,7 +180,7 @@ class GradeSheetTest {
                 "Sábado, 19 de Dezembro de 2026 às 22:15"
             })
     void datesOfMoodleAreRead(String date) {
-        assertThat(SheetDate.read(date))
+        assertThat(SheetDate.parse(date))
                 .isEqualTo(LocalDateTime.parse("2026-12-19T22:15")
                         .atZone(ZoneId.systemDefault())
                         .toInstant());
@@ -190,7 +190,7 @@ class GradeSheetTest {
     @org.junit.jupiter.params.provider.ValueSource(
             strings = {"", "-", "Never", "19/12/2026 22:15", "sexta, 31 fev 2026, 22:15", "1 Foo 2026, 10:15"})
     void otherTextsAreNoDates(String text) {
-        assertThat(SheetDate.read(text)).isNull();
+        assertThat(SheetDate.parse(text)).isNull();
     }
 
     @ParameterizedTest
@@ -207,7 +207,8 @@ class GradeSheetTest {
     })
     void latePenaltyFollowsRule(String rule, long hours, int penalty) {
         LatePolicy lateness = LatePolicy.of(DEADLINE, rule, WORDS);
-        assertThat(lateness.penalty(DEADLINE.plus(Duration.ofHours(hours)))).isEqualTo(penalty);
+        assertThat(lateness.computePenalty(DEADLINE.plus(Duration.ofHours(hours))))
+                .isEqualTo(penalty);
     }
 
     @ParameterizedTest

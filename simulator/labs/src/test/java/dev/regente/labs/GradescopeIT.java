@@ -64,10 +64,11 @@ class GradescopeIT {
                         + "import logging\nlogging.basicConfig(filename='ring.log')\nlogging.error('loaded')\n");
         assertThat(python.path("score").asInt()).as(python.toString()).isEqualTo(100);
 
-        try (Sandbox sandbox = Sandbox.asNobody()) {
+        try (Sandbox sandbox = Sandbox.createAsNobody()) {
             String script =
                     "id -u; cat \"$0/source/lab/two.yaml\" || echo unread; touch \"$0/results/x\" || echo unwritten";
-            Process process = new ProcessBuilder(sandbox.command(List.of("sh", "-c", script, home.toString()))).start();
+            Process process =
+                    new ProcessBuilder(sandbox.wrapCommand(List.of("sh", "-c", script, home.toString()))).start();
             assertThat(process.inputReader().lines()).containsExactly("65534", "unread", "unwritten");
         }
     }

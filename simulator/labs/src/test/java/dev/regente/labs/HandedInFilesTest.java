@@ -127,7 +127,7 @@ class HandedInFilesTest {
             Files.createDirectories(path.getParent());
             Files.writeString(path, file.getValue());
         }
-        List<JavaSource> sources = Sources.of(List.of(directory)).files();
+        List<JavaSource> sources = Sources.of(List.of(directory)).javaFiles();
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
             assertThatThrownBy(() -> SourceSelection.of(sources, "Ring", starters, WORDS))
@@ -164,7 +164,7 @@ class HandedInFilesTest {
         for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Files.write(directory.resolve(file.getKey()), file.getValue());
         }
-        assertThat(Sources.of(List.of(directory)).files())
+        assertThat(Sources.of(List.of(directory)).javaFiles())
                 .hasSize(5)
                 .extracting(JavaSource::text)
                 .containsOnly(text);
@@ -189,8 +189,8 @@ class HandedInFilesTest {
                 zip(Map.of("work.ZIP", inner, "report.pdf", new byte[9], "__MACOSX/Ring.java", new byte[9])));
         Files.write(directory.resolve("work.rar"), new byte[9]);
         Sources sources = Sources.of(List.of(directory));
-        assertThat(sources.files()).extracting(JavaSource::name).containsExactly("src/Ring.java");
-        assertThat(sources.others()).containsExactlyInAnyOrder("report.pdf", "work.rar");
+        assertThat(sources.javaFiles()).extracting(JavaSource::name).containsExactly("src/Ring.java");
+        assertThat(sources.otherFileNames()).containsExactlyInAnyOrder("report.pdf", "work.rar");
     }
 
     /** Makes submissions 1 to 10, each written so many minutes after the one before, and returns the late ones. */
@@ -213,13 +213,13 @@ class HandedInFilesTest {
         List<Submission> all = Submission.readAll(folder, directory);
         SubmissionTimes times = SubmissionTimes.of(all, dates, Map.of());
         if (warning == null) {
-            assertThat(times.warning(WORDS)).isNull();
+            assertThat(times.formatWarning(WORDS)).isNull();
         } else {
-            assertThat(times.warning(WORDS)).contains(warning);
+            assertThat(times.formatWarning(WORDS)).contains(warning);
         }
         LatePolicy lateness = LatePolicy.of(DEADLINE, "10%/day", WORDS);
         return all.stream()
-                .map(each -> each.withLatePenalty(lateness, times.of(each)))
+                .map(each -> each.withLatePenalty(lateness, times.findTime(each)))
                 .filter(Submission::late)
                 .map(each -> each.id() + " -" + each.penalty())
                 .toList();
@@ -296,6 +296,6 @@ class HandedInFilesTest {
         String text = part.repeat(1_000_000) + "\n" + RIGHT;
         assertThat(JavaSource.of("Ring.java", text).text()).hasSameSizeAs(text);
         String reason = ("it " + part).repeat(1_000);
-        assertThat(ReasonTranslator.inPortuguese(reason)).isNotEmpty();
+        assertThat(ReasonTranslator.toPortuguese(reason)).isNotEmpty();
     }
 }

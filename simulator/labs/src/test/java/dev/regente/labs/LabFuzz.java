@@ -30,7 +30,7 @@ class LabFuzz {
         List<byte[]> labs = new ArrayList<>();
         for (String name : LabFiles.BUNDLED) {
             labs.add(LabFiles.find(name)
-                    .text("lab.yaml")
+                    .readRequired("lab.yaml")
                     .replaceAll("\\w+\\.yaml", "scenario.yaml")
                     .getBytes(UTF_8));
         }
@@ -61,7 +61,7 @@ class LabFuzz {
     }
 
     static Stream<byte[]> archives() throws IOException {
-        byte[] source = LabFiles.find("ring").text("en/Ring.java").getBytes(UTF_8);
+        byte[] source = LabFiles.find("ring").readRequired("en/Ring.java").getBytes(UTF_8);
         byte[] packed = zip("src/Ring.java", source, Deflater.BEST_SPEED);
         return Stream.of(
                 source,

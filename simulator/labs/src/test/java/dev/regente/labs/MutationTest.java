@@ -61,7 +61,7 @@ class MutationTest {
     static Map<String, Judge.Verdict> grade(String name) throws Exception {
         Lab lab = Course.lab(name);
         List<Mutants.Mutant> mutants =
-                Mutants.of(Course.solution(name), Course.files(name).starter(lab.kernel(), WORDS));
+                Mutants.of(Course.solution(name), Course.files(name).readStarter(lab.kernel(), WORDS));
         Map<Integer, JavaSource> sources = compilable(mutants, lab.kernel());
         // one call of the compiler for all: each call costs more than the grading of a mutant
         SortedMap<String, byte[]> classes = new TreeMap<>(ClassCompiler.compile(List.copyOf(sources.values()), WORDS));

@@ -53,7 +53,7 @@ class PlatformFilesTest {
         archive[6] |= 8; // the flag for a data descriptor, in place of checksum and sizes
         Arrays.fill(archive, 14, 26, (byte) 0);
         assertThat(Sources.of(List.of(Files.write(directory.resolve("lab.zip"), archive)))
-                        .files())
+                        .javaFiles())
                 .extracting(JavaSource::text)
                 .containsExactly("class Ring {}");
     }
@@ -77,7 +77,8 @@ class PlatformFilesTest {
     void lateDaysAreCalendarDays(LocalDateTime deadline, LocalDateTime handedIn, int penalty) {
         ZoneId zone = ZoneId.of("Europe/Lisbon");
         LatePolicy lateness = LatePolicy.of(deadline.atZone(zone).toInstant(), "10%/day", new LocalizedTexts(false));
-        assertThat(lateness.penalty(handedIn.atZone(zone).toInstant(), zone)).isEqualTo(penalty);
+        assertThat(lateness.computePenalty(handedIn.atZone(zone).toInstant(), zone))
+                .isEqualTo(penalty);
     }
 
     @Test
@@ -105,7 +106,7 @@ class PlatformFilesTest {
                         tuple("submission_2", "submission_2"),
                         tuple("two@example.org", "Student Two"));
         assertThat(SubmissionTimes.of(export.submissions(), null, export.dates())
-                        .of(export.submissions().get(0)))
+                        .findTime(export.submissions().get(0)))
                 .isEqualTo(Instant.parse("2027-04-01T01:34:00.861687Z"));
     }
 }

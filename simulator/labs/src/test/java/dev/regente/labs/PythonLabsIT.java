@@ -50,11 +50,12 @@ class PythonLabsIT {
     private static String reference(String lab) throws IOException {
         return Files.readString(Path.of(System.getProperty("regente.home"))
                 .resolve("simulator/labs/src/test/resources/" + lab + "/"
-                        + PythonSource.fileOf(Course.lab(lab).kernel())));
+                        + PythonSource.fileNameOf(Course.lab(lab).kernel())));
     }
 
     private static PythonKernelFactory python(Lab lab, String source) {
-        return PythonKernelFactory.local(new PythonProgram(lab.kernel(), java.util.Map.of("solution.py", source)));
+        return PythonKernelFactory.createLocal(
+                new PythonProgram(lab.kernel(), java.util.Map.of("solution.py", source)));
     }
 
     @ParameterizedTest
@@ -83,10 +84,10 @@ class PythonLabsIT {
                 "--lang",
                 "pt");
         assertThat(Files.readString(project.resolve("README.md")))
-                .contains(PythonSource.fileOf(Course.lab(name).kernel()))
+                .contains(PythonSource.fileNameOf(Course.lab(name).kernel()))
                 .doesNotContain("host.", "setting.", "Java", "src/main");
         assertThat(Files.readString(
-                        project.resolve(PythonSource.fileOf(Course.lab(name).kernel()))))
+                        project.resolve(PythonSource.fileNameOf(Course.lab(name).kernel()))))
                 .doesNotContain(" the ");
         assertThat(lab("test", project.toString(), "--test", "1", "--lang", "en"))
                 .isEqualTo(LabCommand.FAILED);
@@ -171,7 +172,7 @@ class PythonLabsIT {
         lab("new", Course.files(name).directory().toString(), project.toString(), "--language", "python");
         assertThat(reference(name)).contains(old);
         Files.writeString(
-                project.resolve(PythonSource.fileOf(Course.lab(name).kernel())),
+                project.resolve(PythonSource.fileNameOf(Course.lab(name).kernel())),
                 reference(name).replace(old, replacement.replace("\\n", "\n")));
         return project.toString();
     }

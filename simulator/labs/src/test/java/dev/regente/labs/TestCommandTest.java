@@ -14,6 +14,6 @@ class TestCommandTest {
         "windows-1252, \u2717 2. Anel, X  2. Anel",
     })
     void passedAndFailedDifferOnEveryConsole(String console, String line, String printed) {
-        assertThat(TestCommand.printable(Charset.forName(console), line)).isEqualTo(printed);
+        assertThat(TestCommand.makePrintable(Charset.forName(console), line)).isEqualTo(printed);
     }
 }

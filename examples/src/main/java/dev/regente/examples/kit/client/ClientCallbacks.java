@@ -4,27 +4,31 @@ import dev.regente.examples.kit.Line;
 
 /** Lets a {@link ClusterClient} ask its user what to do. The methods are called on the thread that uses the client. */
 public interface ClientCallbacks {
-    /** The callbacks of a program without a user. */
+    /** Callbacks that never ask anything, for programs that run without a user. */
     ClientCallbacks NONE = new ClientCallbacks() {};
 
-    /** Returns the language of refusals: {@code pt} or {@code en}. */
+    /** Returns the language in which the server should write error messages: {@code pt} or {@code en}. */
     default String language() {
         return "pt";
     }
 
     /**
-     * Called when the session has ended or its password has changed. The request waits.
+     * Called when the session has ended or its password has changed. The pending request is held back until this method
+     * returns.
      *
-     * @param login the last valid login
+     * @param login the last login request that succeeded
      * @param refusal the server's reply
-     * @return the new login, or null to continue without one
+     * @return the new login request, or null to continue without logging in
      */
     default Line loginAgain(Line login, Line refusal) {
         return null;
     }
 
-    /** Called when no node has answered in time. Returns whether to continue the search; the request waits. */
-    default boolean continueSearch() {
+    /**
+     * Called when no active node has answered in time. Returns true to keep searching for one, or false to let the
+     * pending request fail.
+     */
+    default boolean shouldContinueSearch() {
         return false;
     }
 }

@@ -10,8 +10,9 @@ import java.util.List;
 import javax.net.SocketFactory;
 
 /**
- * Sends requests to the active node of a cluster. If that node fails, it finds the next one, logs in again, and repeats the
- * request. A request that changes data carries an id, so that it is carried out only once. Not thread-safe.
+ * Sends requests to the active node of a cluster. If that node fails, the client finds the new active node, logs in
+ * again, and repeats the request. A request that changes data carries an id, so that it is carried out only once. Not
+ * thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
@@ -22,11 +23,11 @@ public final class ClusterClient implements AutoCloseable {
     private final SocketFactory sockets;
     private final ClientCallbacks callbacks;
 
-    /** The connection to the node {@link #currentNode}; null if there is none. */
+    /** The connection to {@link #currentNode}, or null if the client is not connected. */
     private LineConnection connection;
 
     private HostPort currentNode;
-    /** The coordinator that the last node named; null if it named none. */
+    /** The coordinator to which the last reply redirected this client, or null if it was not a redirect. */
     private HostPort namedCoordinator;
 
     private int nextNode;
@@ -34,15 +35,15 @@ public final class ClusterClient implements AutoCloseable {
     private boolean reached;
     /** Whether an earlier attempt of the current request may have been carried out. */
     private boolean unknownOutcome;
-    /** When the search for an active node ends, as {@link System#nanoTime}. */
+    /** The {@link System#nanoTime} value at which the search for an active node ends. */
     private long deadline;
-    /** The request that logs in on each new connection; null if nobody is logged in. */
+    /** The login request that is repeated on each new connection, or null if nobody is logged in. */
     private Line login;
-    /** The login request with the new password, while it is unknown whether the password was changed; else null. */
+    /** The login request with the new password. It is set only while the outcome of a password change is unknown. */
     private Line newLogin;
 
     /**
-     * Creates a client, which connects with its first request.
+     * Creates a client. It does not connect until the first request is sent.
      *
      * @param nodes the known nodes, of which at least one must be reachable
      * @param timeout how long to search for an active node before asking the user
@@ -66,7 +67,7 @@ public final class ClusterClient implements AutoCloseable {
             try {
                 return callActiveNode(request);
             } catch (NoActiveNodeException e) {
-                if (!callbacks.continueSearch()) {
+                if (!callbacks.shouldContinueSearch()) {
                     throw e;
                 }
             }
@@ -90,7 +91,8 @@ public final class ClusterClient implements AutoCloseable {
                     reply = connection.call(request);
                 }
                 reached = true;
-                if (reply.isError("408")) { // sent before this request arrived: the session has ended
+                if (reply.isError("408")) {
+                    // The server sent this 408 before it received our request, because the session had expired.
                     close();
                     loginAgain(reply);
                 } else if (isRetryable(reply)) {
@@ -109,7 +111,10 @@ public final class ClusterClient implements AutoCloseable {
         throw new NoActiveNodeException(nodes, request, reached, unknownOutcome, failure);
     }
 
-    /** Whether to repeat the request: another node, or the same node a moment later, may accept it. */
+    /**
+     * Returns whether the request should be repeated, because another node, or the same node a moment later, may accept
+     * it.
+     */
     private static boolean isRetryable(Line reply) {
         return reply.isError("307") || reply.isError("503");
     }
@@ -117,11 +122,12 @@ public final class ClusterClient implements AutoCloseable {
     /**
      * Connects to the next node and logs in again.
      *
-     * @return null if the request can be sent; else the reply of a node that cannot accept the login now. The request must not
-     *     follow then: if that node became active meanwhile, it would refuse a request without a login
+     * @return null if the connection is ready for the pending request, or else the reply of a node that cannot accept
+     *     the login now. In that case the request must not be sent, because the node would reject it as not logged in
+     *     if it became active in the meantime
      */
     private Line connect() throws IOException {
-        currentNode = nextNode();
+        currentNode = chooseNextNode();
         connection = new LineConnection(currentNode, sockets, REPLY_TIMEOUT);
         for (String known : connection.call("NOS").texts(3)) {
             HostPort node = HostPort.parse(known);
@@ -148,8 +154,11 @@ public final class ClusterClient implements AutoCloseable {
         return null;
     }
 
-    /** Returns the coordinator that the last node named, else the next known node. Pauses after each round. */
-    private HostPort nextNode() {
+    /**
+     * Chooses the node to try next: the coordinator from the last redirect, or else the next known node. Sleeps briefly
+     * each time all known nodes have been tried.
+     */
+    private HostPort chooseNextNode() {
         HostPort coordinator = namedCoordinator;
         namedCoordinator = null;
         if (coordinator != null && !coordinator.equals(currentNode)) {
@@ -178,7 +187,7 @@ public final class ClusterClient implements AutoCloseable {
         deadline += System.nanoTime() - start;
     }
 
-    /** Logs in, now and on each later connection. */
+    /** Sends a login request. If it succeeds, the client repeats it automatically on each new connection. */
     public Line login(Object... elements) throws IOException {
         login = null;
         Line request = Line.of(elements);
@@ -188,8 +197,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Sends a request that changes the password of the logged-in user. If the reply is lost, the client may need the new
-     * password to log in and repeat the request.
+     * Sends a request that changes the password of the logged-in user. If the reply is lost, the client may need the
+     * new password to log in and repeat the request.
      */
     public Line changePassword(String newPassword, Object... elements) throws IOException {
         newLogin = login == null ? null : login.slice(0, login.size() - 1).with(newPassword);

@@ -12,7 +12,7 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
-/** A connection to one node. Not thread-safe. */
+/** A client's connection to one node, over which it sends requests and receives replies as lines. Not thread-safe. */
 public final class LineConnection implements AutoCloseable {
     private static final int MAX_REPLY_BYTES = 32 * 1024 * 1024;
     private static final int CONNECT_MILLIS = 2000;
@@ -35,7 +35,8 @@ public final class LineConnection implements AutoCloseable {
         try {
             if (socket instanceof SSLSocket tlsSocket) {
                 SSLParameters parameters = tlsSocket.getSSLParameters();
-                parameters.setEndpointIdentificationAlgorithm("HTTPS"); // the certificate must name this host
+                // Verify that the server's certificate names this host.
+                parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 tlsSocket.setSSLParameters(parameters);
             }
             socket.connect(address.resolve(), CONNECT_MILLIS);
@@ -58,7 +59,7 @@ public final class LineConnection implements AutoCloseable {
      * @throws IOException if no reply arrives; the request may have been carried out
      */
     public Line call(Line request) throws IOException {
-        send(request.bytes());
+        send(request.toBytes());
         return receive();
     }
 
@@ -67,7 +68,7 @@ public final class LineConnection implements AutoCloseable {
         return call(Line.of(elements));
     }
 
-    /** Sends bytes as they are. */
+    /** Sends raw bytes, without adding a line break. */
     public void send(byte[] bytes) throws IOException {
         socket.getOutputStream().write(bytes);
     }
@@ -86,7 +87,8 @@ public final class LineConnection implements AutoCloseable {
         try {
             socket.close();
         } catch (IOException e) {
-            return; // it was closed already
+            // Nothing more can be done for a socket that fails to close.
+            return;
         }
     }
 }

@@ -19,17 +19,17 @@ public final class NoActiveNodeException extends IOException {
         this.unknownOutcome = unknownOutcome;
     }
 
-    /** Returns the request. */
+    /** Returns the request that was not answered. */
     public Line request() {
         return request;
     }
 
-    /** Whether some node has ever answered this client. If not, the addresses may be wrong. */
-    public boolean reached() {
+    /** Returns whether some node has ever answered this client. If not, the addresses may be wrong. */
+    public boolean hasReachedAnyNode() {
         return reached;
     }
 
-    /** Whether the request may have been carried out. */
+    /** Returns whether the request may have been carried out. */
     public boolean hasUnknownOutcome() {
         return unknownOutcome;
     }

@@ -60,7 +60,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** The connection to the cluster. */
     protected ClusterClient client;
 
-    /** Returns the port of node 1 that is used without {@code --servers}. */
+    /** Returns the port of node 1 that the client uses if {@code --servers} is not given. */
     protected abstract int defaultPort();
 
     /** Runs the menus until the user leaves. */
@@ -72,8 +72,9 @@ public abstract class ClientCommand implements Callable<Integer> {
         client = newClient;
         try {
             runMenus();
-        } catch (Dialog.Back e) {
-            dialog.showMessage("bye"); // the user left a question before the first menu
+        } catch (Dialog.Cancelled e) {
+            // The user cancelled a question before the first menu was shown.
+            dialog.showMessage("bye");
         }
     }
 
@@ -97,13 +98,13 @@ public abstract class ClientCommand implements Callable<Integer> {
             terminalDialog.showRefusal(e);
             return ExitCode.USAGE;
         } catch (IOException e) {
-            terminalDialog.show(terminalDialog.reason(e));
+            terminalDialog.show(terminalDialog.describeFailure(e));
             return ExitCode.SOFTWARE;
         }
         return ExitCode.OK;
     }
 
-    /** Whether {@code --servers} was given. */
+    /** Returns whether {@code --servers} was given. */
     protected final boolean hasServersOption() {
         return servers != null;
     }

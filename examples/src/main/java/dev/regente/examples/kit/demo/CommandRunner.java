@@ -17,18 +17,18 @@ public final class CommandRunner {
         return new CommandLine(command)
                 .setParameterExceptionHandler((e, args) -> {
                     String name = e.getCommandLine().getCommandSpec().qualifiedName();
-                    e.getCommandLine().getErr().println(name + ": " + onOneLine(e) + "; see " + name + " --help");
+                    e.getCommandLine().getErr().println(name + ": " + formatOnOneLine(e) + "; see " + name + " --help");
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, line, parsed) -> {
-                    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + onOneLine(e));
+                    line.getErr().println(line.getCommandSpec().qualifiedName() + ": " + formatOnOneLine(e));
                     return e instanceof IllegalArgumentException ? ExitCode.USAGE : ExitCode.SOFTWARE;
                 })
                 .execute(arguments);
     }
 
-    private static String onOneLine(Exception e) {
+    private static String formatOnOneLine(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
-        return PlainText.line(message.strip().replaceAll("[:;,]?\\s*\\R\\s*", "; "));
+        return PlainText.toSingleLine(message.strip().replaceAll("[:;,]?\\s*\\R\\s*", "; "));
     }
 }

@@ -21,7 +21,7 @@ import javax.net.ssl.SSLException;
  * menu by pressing Enter, or by typing 0 or {@code sair} if that is not a valid answer.
  */
 public final class Dialog implements ClientCallbacks {
-    /** The names of the messages that say why a server or a file could not be used. */
+    /** For each exception type, the key of the message that explains why a server or a file could not be used. */
     private static final Map<Class<?>, String> FAILURE_MESSAGES = Map.of(
             ConnectException.class, "refused",
             UnknownHostException.class, "host",
@@ -34,37 +34,39 @@ public final class Dialog implements ClientCallbacks {
     private final Messages texts;
     private final Terminal terminal;
 
-    /** Thrown at the end of input; ends the program. */
+    /** Thrown at the end of input, to exit the program. */
     public static final class EndOfInput extends RuntimeException {}
 
     /** Thrown when the user cancels a question, to return to the menu. */
-    public static final class Back extends RuntimeException {}
+    public static final class Cancelled extends RuntimeException {}
 
-    /** Creates a dialog with the messages of a client's package. */
+    /** Creates a dialog that shows the given messages on the given terminal. */
     public Dialog(Messages texts, Terminal terminal) {
         this.texts = texts;
         this.terminal = terminal;
     }
 
     /** Returns a message with its values filled in. */
-    public String text(String name, Object... values) {
-        return texts.text(name, values);
+    public String format(String name, Object... values) {
+        return texts.format(name, values);
     }
 
-    /** Shows a message. */
+    /** Shows the localized message with the given key. */
     public void showMessage(String name, Object... values) {
-        show(text(name, values));
+        show(format(name, values));
     }
 
-    /** Shows a text without control characters, so that text of other users cannot change colours or move the cursor. */
+    /**
+     * Shows a text without control characters, so that text of other users cannot change colours or move the cursor.
+     */
     public void show(String text) {
-        terminal.out().println(PlainText.lines(text));
+        terminal.out().println(PlainText.stripControlCharacters(text));
     }
 
     /** Shows why a request was refused: the client's own message for this code if it has one, else the server's. */
     public void showRefusal(Line reply) {
         String own = "reply." + (reply.verb().equals("ERRO") ? reply.text(1, "") : reply.verb());
-        show(texts.has(own) ? text(own) : reply.text(2, reply.toString()));
+        show(texts.hasMessage(own) ? format(own) : reply.text(2, reply.toString()));
     }
 
     /** Shows a message if a request succeeded, else why it was refused. Returns whether it succeeded. */
@@ -82,24 +84,27 @@ public final class Dialog implements ClientCallbacks {
         showRefusal(refusal.toLine(texts));
     }
 
-    /** Returns why a server or a file could not be used, and whether the request may have been carried out. */
-    public String reason(Exception e) {
+    /**
+     * Returns a message that says why a server or a file could not be used, and whether the request may have been
+     * executed.
+     */
+    public String describeFailure(Exception e) {
         if (e instanceof NoActiveNodeException none) {
             String unknown = "unknown." + none.request().verb();
-            return text(none.reached() ? "lost" : "lost.never")
-                    + (none.hasUnknownOutcome() && texts.has(unknown) ? " " + text(unknown) : "");
+            return format(none.hasReachedAnyNode() ? "lost" : "lost.never")
+                    + (none.hasUnknownOutcome() && texts.hasMessage(unknown) ? " " + format(unknown) : "");
         }
         String failure = FAILURE_MESSAGES.entrySet().stream()
                 .filter(each -> each.getKey().isInstance(e))
                 .map(Map.Entry::getValue)
                 .findFirst()
                 .orElse("other");
-        return text("trouble." + failure, String.valueOf(e.getMessage()));
+        return format("trouble." + failure, String.valueOf(e.getMessage()));
     }
 
     /** Asks for a line, which may be empty, and returns it as typed. */
     public String askLine(String name, Object... values) {
-        return read(name, false, values);
+        return promptAndRead(name, false, values);
     }
 
     /** Asks for a non-empty text. Typing 0 cancels the question. */
@@ -114,21 +119,22 @@ public final class Dialog implements ClientCallbacks {
     }
 
     /**
-     * Asks until the answer is valid. The check only saves a request: the server checks again.
+     * Repeats a question until the answer is valid. This validation only avoids a pointless request; the server
+     * validates the answer again.
      *
-     * @param rule converts the answer, or throws a {@link Refusal} that says what is wrong
+     * @param rule the function that converts the answer, or throws a {@link Refusal} that says what is wrong
      */
     public <T> T ask(Function<String, T> rule, String name, Object... values) {
         while (true) {
             String typed = askLine(name, values).strip();
             if (typed.isEmpty()) {
-                throw new Back();
+                throw new Cancelled();
             }
             try {
                 return rule.apply(typed);
             } catch (Refusal e) {
                 if (typed.matches("0|sair|exit")) {
-                    throw new Back();
+                    throw new Cancelled();
                 }
                 showRefusal(e);
             }
@@ -162,14 +168,14 @@ public final class Dialog implements ClientCallbacks {
 
     /** Asks for a password and does not show it. */
     public String askSecret(String name, Object... values) {
-        String typed = read(name, true, values);
+        String typed = promptAndRead(name, true, values);
         if (typed.isEmpty()) {
-            throw new Back();
+            throw new Cancelled();
         }
         return typed;
     }
 
-    /** Asks twice for a new password, because it is not shown. */
+    /** Asks twice for a new password, because the user cannot see typing mistakes. */
     public String askNewPassword() {
         while (true) {
             String first = askSecret("ask.password.new");
@@ -180,8 +186,8 @@ public final class Dialog implements ClientCallbacks {
         }
     }
 
-    private String read(String name, boolean secret, Object... values) {
-        String line = terminal.lines().read(text(name, values) + " ", secret);
+    private String promptAndRead(String name, boolean secret, Object... values) {
+        String line = terminal.lines().read(format(name, values) + " ", secret);
         if (line == null) {
             throw new EndOfInput();
         }
@@ -201,16 +207,17 @@ public final class Dialog implements ClientCallbacks {
     @Override
     public Line loginAgain(Line login, Line refusal) {
         showRefusal(refusal);
-        String password = read("login.again", true, login.text(1));
+        String password = promptAndRead("login.again", true, login.text(1));
         return password.isEmpty() ? null : login.slice(0, login.size() - 1).with(password);
     }
 
     @Override
-    public boolean continueSearch() {
+    public boolean shouldContinueSearch() {
         try {
             return !askLine("wait.on").strip().equals("0");
         } catch (EndOfInput e) {
-            return false; // the input of a script has ended: the exit status reports the failure
+            // The input of a script has ended. Stop searching, so that the exit status reports the failure.
+            return false;
         }
     }
 }

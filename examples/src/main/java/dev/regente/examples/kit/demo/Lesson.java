@@ -49,7 +49,7 @@ public final class Lesson implements AutoCloseable {
 
     private synchronized void addLine(String line) {
         lines.add(line);
-        // connections of clients are not part of the lesson
+        // Log lines about client connections are irrelevant to the demonstration.
         if (showsProtocol && !line.matches(".* cliente? .*")) {
             out.println("    " + line);
         }
@@ -70,19 +70,19 @@ public final class Lesson implements AutoCloseable {
     }
 
     /** Returns the message with this key in the demonstration's language, which the nodes also use for their logs. */
-    public String text(String key, Object... values) {
-        return texts.textWithPlainNumbers(key, values);
+    public String format(String key, Object... values) {
+        return texts.formatWithPlainNumbers(key, values);
     }
 
     /** Prints the message with this key as the heading of the next step. */
     public synchronized void showStep(String key, Object... values) {
         out.println();
-        out.println("== " + text(key, values));
+        out.println("== " + format(key, values));
     }
 
     /** Prints the message with this key below the current heading. */
     public synchronized void show(String key, Object... values) {
-        out.println("   " + text(key, values));
+        out.println("   " + format(key, values));
     }
 
     /** Prints the message with this key if the reply was expected; otherwise prints the raw reply. */
@@ -99,11 +99,11 @@ public final class Lesson implements AutoCloseable {
 
     /** Prints and records the result of a check, described by the message with this key. */
     public synchronized void check(String key, boolean passed) {
-        out.println("   " + (passed ? "[ok]" : text("lesson.failed")) + " " + text(key));
+        out.println("   " + (passed ? "[ok]" : format("lesson.failed")) + " " + format(key));
         allPassed &= passed;
     }
 
-    /** Prints and returns whether all checks passed. */
+    /** Prints the conclusion, and returns whether all checks passed. */
     synchronized boolean showConclusion() {
         showStep(allPassed ? "lesson.held" : "lesson.broken");
         if (!showsProtocol) {
@@ -118,8 +118,8 @@ public final class Lesson implements AutoCloseable {
     }
 
     /** Creates a client of the cluster. */
-    public ClusterClient client() {
-        return cluster.client();
+    public ClusterClient createClient() {
+        return cluster.createClient();
     }
 
     /** Connects to one node, whether it is active or not. */

@@ -43,9 +43,10 @@ public final class LocalCluster implements AutoCloseable {
      * @param command the class of a server command, whose {@code main} runs one node
      * @param logs a directory for the output of the nodes
      * @param port the port of node 1 for clients; the other nodes use the following ports
-     * @param options returns the options of a node by its number, except {@code --id}, {@code --peers} and {@code --port}
-     * @param out receives each line that a node prints; called by several threads
-     * @param texts the texts in the language that the options give the nodes
+     * @param options a function that returns the options of the node with a given number, except {@code --id}, {@code
+     *     --peers} and {@code --port}
+     * @param out the consumer of each line that a node prints; it is called from several threads
+     * @param texts the messages, which must be in the language that {@code options} selects for the nodes
      */
     public LocalCluster(
             Class<?> command,
@@ -58,7 +59,7 @@ public final class LocalCluster implements AutoCloseable {
             throws IOException {
         this.out = out;
         this.texts = texts;
-        String ready = texts.text("log.ready", "");
+        String ready = texts.format("log.ready", "");
         addresses = IntStream.range(port, port + nodes)
                 .mapToObj(each -> new HostPort(HOST, each))
                 .toList();
@@ -83,7 +84,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Returns a port for node 1 such that all ports of the cluster are free. */
-    public static int freePort(int nodes) throws IOException {
+    public static int findFreeBasePort(int nodes) throws IOException {
         Set<Integer> free = Set.copyOf(FreePorts.find(2 * ELECTION_PORT_OFFSET));
         return free.stream()
                 .filter(port -> IntStream.range(port, port + nodes)
@@ -97,7 +98,7 @@ public final class LocalCluster implements AutoCloseable {
     public void start(int node) throws IOException {
         processes.start(node);
         long pid = processes.process(node).pid();
-        out.accept(texts.textWithPlainNumbers("node.started", node, addresses.get(node - 1), pid));
+        out.accept(texts.formatWithPlainNumbers("node.started", node, addresses.get(node - 1), pid));
     }
 
     /**
@@ -113,7 +114,7 @@ public final class LocalCluster implements AutoCloseable {
                     if (!readyNodes.contains(node)) {
                         return;
                     }
-                    out.accept(texts.text("node.restarts", node));
+                    out.accept(texts.format("node.restarts", node));
                     start(node);
                 }
             }
@@ -131,7 +132,7 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Creates a client that knows all nodes. */
-    public ClusterClient client() {
+    public ClusterClient createClient() {
         return new ClusterClient(addresses, TIMEOUT, SocketFactory.getDefault(), new ClientCallbacks() {
             @Override
             public String language() {
@@ -141,14 +142,19 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     /** Waits for an active node and returns its number. */
-    public int coordinator() throws IOException {
-        try (ClusterClient client = client()) {
-            client.call("ATIVO"); // an unknown request: only the active node refuses it as unknown
+    public int awaitCoordinator() throws IOException {
+        try (ClusterClient client = createClient()) {
+            // ATIVO is not a real command. Inactive nodes redirect it, so the client ends up at the active node, which
+            // rejects it.
+            client.call("ATIVO");
             return 1 + addresses.indexOf(client.currentNode());
         }
     }
 
-    /** Waits until every node knows a coordinator. Before that, a new node may not vote in the next election. */
+    /**
+     * Waits until every node knows a coordinator. Until then, a newly started node may be unable to vote in the next
+     * election.
+     */
     void awaitCoordinatorKnown() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
         for (HostPort node : addresses) {
@@ -165,7 +171,8 @@ public final class LocalCluster implements AutoCloseable {
         try (LineConnection connection = new LineConnection(node)) {
             return !connection.call("NOS").text(2).isEmpty();
         } catch (IOException e) {
-            return false; // the node has not opened its port yet
+            // The node has not opened its port yet.
+            return false;
         }
     }
 

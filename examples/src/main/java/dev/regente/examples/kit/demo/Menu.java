@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A menu, which is shown again after each action. */
+/** A terminal menu that is shown again after each action, until the user leaves it. */
 public final class Menu {
     /** The action of a menu item. */
     @FunctionalInterface
@@ -14,10 +14,10 @@ public final class Menu {
     }
 
     /** Thrown by an action to leave its menu. */
-    public static final class Leave extends RuntimeException {}
+    public static final class ExitRequested extends RuntimeException {}
 
     private final String title;
-    /** The actions by what the user types. */
+    /** The actions, keyed by the text that the user types to select them. */
     private final Map<String, Action> actions = new LinkedHashMap<>();
 
     private final Map<String, String> labels = new LinkedHashMap<>();
@@ -27,7 +27,10 @@ public final class Menu {
         this.title = title;
     }
 
-    /** Adds an item, whose label is the message {@code menu.KEY}; the user types what follows the last dot of the key. */
+    /**
+     * Adds an item whose label is the message {@code menu.KEY}. The user selects it by typing the part of the key after
+     * the last dot, such as 1 for {@code staff.1}.
+     */
     public Menu item(String key, Action action) {
         String typed = key.substring(key.lastIndexOf('.') + 1);
         actions.put(typed, action);
@@ -38,7 +41,7 @@ public final class Menu {
     /** Adds the item that leaves this menu. */
     public Menu exit(String key) {
         return item(key, () -> {
-            throw new Leave();
+            throw new ExitRequested();
         });
     }
 
@@ -55,10 +58,10 @@ public final class Menu {
                 } else {
                     chosen.run();
                 }
-            } catch (Leave e) {
+            } catch (ExitRequested e) {
                 return;
-            } catch (Dialog.Back e) {
-                // the user left a question of this action
+            } catch (Dialog.Cancelled e) {
+                // The user cancelled a question of this action, so the menu is shown again.
             }
         }
     }

@@ -57,7 +57,7 @@ public abstract class ServerCommand implements Callable<Integer> {
     private static final int MAX_NODES = 9;
     private static final int RESTART_SECONDS = 5;
     private static final long TRACE_BYTES = 20_000_000;
-    /** Options of a cluster as a whole; all others are passed on to its nodes. */
+    /** The options that apply to a local cluster as a whole. All other options are passed on to its nodes. */
     private static final Set<String> CLUSTER_OPTIONS = Set.of(
             "--nodes",
             "--port",
@@ -122,7 +122,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             names = "--idle",
             paramLabel = "SECONDS",
             defaultValue = "600",
-            description = "Close a connection that is silent for this time (default: ${DEFAULT-VALUE}).")
+            description = "Close a connection that has been idle for this long (default: ${DEFAULT-VALUE}).")
     private int idleSeconds;
 
     @Option(
@@ -199,9 +199,9 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /** Creates the service that the node runs. */
-    protected abstract Service create(ClusterNode node);
+    protected abstract Service createService(ClusterNode node);
 
-    /** Runs the lesson of {@code --demo}. */
+    /** Runs the scripted demonstration for {@code --demo}. */
     protected abstract void runLesson(Lesson lesson) throws IOException, InterruptedException;
 
     /** Returns a clock in the time zone of the service. */
@@ -209,13 +209,13 @@ public abstract class ServerCommand implements Callable<Integer> {
         return Clock.system(zone);
     }
 
-    /** Returns the password checker, with the cost of {@code --password-cost}. */
-    protected final Passwords passwords() {
+    /** Creates a password checker that uses the hashing cost from {@code --password-cost}. */
+    protected final Passwords createPasswords() {
         return new Passwords(passwordCost, System::nanoTime);
     }
 
-    /** Whether an empty system gets sample data. */
-    protected final boolean demoData() {
+    /** Returns whether an empty database should be filled with sample data. */
+    protected final boolean usesDemoData() {
         return demoData;
     }
 
@@ -255,7 +255,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         try {
             return runNode();
         } catch (ElectionStartException | IOException e) {
-            throw startFailure(e.getMessage(), e, ElectionStartException.isTemporary(e));
+            throw createStartFailure(e.getMessage(), e, ElectionStartException.isTemporary(e));
         }
     }
 
@@ -269,10 +269,16 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     private int runDemo() throws IOException, InterruptedException {
         Path shared = Files.createTempDirectory("regente-" + service);
-        int first = port == null ? LocalCluster.freePort(Lesson.NODES) : port;
+        int first = port == null ? LocalCluster.findFreeBasePort(Lesson.NODES) : port;
         mayFreeze = true;
         try (Lesson lesson = new Lesson(
-                getClass(), shared, first, node -> optionsOf(node, shared), console(), texts, showsProtocol)) {
+                getClass(),
+                shared,
+                first,
+                node -> buildNodeOptions(node, shared),
+                openConsole(),
+                texts,
+                showsProtocol)) {
             lesson.cluster().awaitCoordinatorKnown();
             runLesson(lesson);
             return lesson.showConclusion() ? 0 : 1;
@@ -282,20 +288,20 @@ public abstract class ServerCommand implements Callable<Integer> {
     private int runCluster() throws IOException, InterruptedException {
         Path temporary = Files.createTempDirectory("regente-" + service);
         Path shared = data == null ? temporary : DataFiles.createDirectory(data);
-        PrintStream out = console();
+        PrintStream out = openConsole();
         LocalCluster cluster = new LocalCluster(
-                getClass(), temporary, nodes, basePort(), node -> optionsOf(node, shared), out::println, texts);
+                getClass(), temporary, nodes, basePort(), node -> buildNodeOptions(node, shared), out::println, texts);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             cluster.close();
             cluster.processes().deleteFiles();
         }));
-        out.println(texts.text(
+        out.println(texts.format(
                 "cluster.clients",
                 service,
                 cluster.addresses().stream().map(HostPort::toString).collect(Collectors.joining(","))));
-        out.println(texts.textWithPlainNumbers(data == null ? "cluster.temporary" : "cluster.kept", shared));
+        out.println(texts.formatWithPlainNumbers(data == null ? "cluster.temporary" : "cluster.kept", shared));
         String kill = ProcessCluster.canPause() ? "kill -9 PID" : "taskkill /F /PID PID";
-        out.println(texts.text("cluster.kill", kill, RESTART_SECONDS));
+        out.println(texts.format("cluster.kill", kill, RESTART_SECONDS));
         cluster.restartExitedNodes(RESTART_SECONDS);
         return CommandLine.ExitCode.USAGE;
     }
@@ -304,7 +310,7 @@ public abstract class ServerCommand implements Callable<Integer> {
      * Returns the options for a node's process. Only options that the user typed are passed on, because the defaults
      * are the same.
      */
-    private List<String> optionsOf(int node, Path shared) {
+    private List<String> buildNodeOptions(int node, Path shared) {
         List<String> options =
                 new ArrayList<>(List.of("--data", shared.toString(), "--demo-data", "--lang", texts.language()));
         if (mayFreeze) {
@@ -336,8 +342,8 @@ public abstract class ServerCommand implements Callable<Integer> {
         if (withParent) {
             ProcessCluster.endWithParent();
         }
-        Path nodeDirectory = DataFiles.restrict(DataFiles.createDirectory(data.resolve("n" + id)));
-        Map<Integer, HostPort> addresses = addresses(peers, basePort());
+        Path nodeDirectory = DataFiles.restrictToOwner(DataFiles.createDirectory(data.resolve("n" + id)));
+        Map<Integer, HostPort> addresses = parseClientAddresses(peers, basePort());
         LineServer.Limits limits =
                 new LineServer.Limits(connections, Duration.ofSeconds(idleSeconds), LineServer.Limits.DEFAULT.line());
         CompletableFuture<String> halted = new CompletableFuture<>();
@@ -345,25 +351,27 @@ public abstract class ServerCommand implements Callable<Integer> {
                 .peers(peers)
                 .data(nodeDirectory)
                 .listener(event -> {
-                    if (event.kind() == ElectionEvent.Kind.HALTED) { // its disk failed, for example
+                    if (event.kind() == ElectionEvent.Kind.HALTED) {
+                        // The node has halted, for example because its disk failed.
                         halted.complete(event.reason());
                     }
                 });
-        String location = store == null ? databaseFile().toString() : store;
-        try (OperationLog log = new OperationLog("n" + id, console(), nodeDirectory.resolve(service + ".log"), texts);
+        String location = store == null ? prepareDatabaseFile().toString() : store;
+        try (OperationLog log =
+                        new OperationLog("n" + id, openConsole(), nodeDirectory.resolve(service + ".log"), texts);
                 TraceLog traceLog = trace == null ? null : openTrace();
                 SharedStore database = new SharedStore(location, service);
                 ClusterNode node = new ClusterNode(
                         traceLog == null ? election : election.trace(traceLog), lease, id, addresses, database, log);
-                LineServer server = new LineServer(addresses.get(id), encryption(), limits, log)) {
-            Service nodeService = create(node);
+                LineServer server = new LineServer(addresses.get(id), loadTlsFactory(), limits, log)) {
+            Service nodeService = createService(node);
             node.start(nodeService);
             server.start(nodeService::newSession, mayFreeze ? new WritePauser(node)::answer : node::answer);
             Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             spec.commandLine().getErr().println(service + ": " + halted.join());
             return 1;
         } catch (SQLException e) {
-            throw startFailure("the database cannot be opened: " + e.getMessage(), e, SharedStore.isTemporary(e));
+            throw createStartFailure("the database cannot be opened: " + e.getMessage(), e, SharedStore.isTemporary(e));
         }
     }
 
@@ -371,7 +379,7 @@ public abstract class ServerCommand implements Callable<Integer> {
      * Returns the exception for a failed start. A temporary failure exits with status 1, so that a supervisor restarts
      * the node; a configuration error exits with status 2.
      */
-    private static RuntimeException startFailure(String message, Exception cause, boolean temporary) {
+    private static RuntimeException createStartFailure(String message, Exception cause, boolean temporary) {
         return temporary ? new IllegalStateException(message, cause) : new IllegalArgumentException(message, cause);
     }
 
@@ -387,14 +395,16 @@ public abstract class ServerCommand implements Callable<Integer> {
         }
     }
 
-    private Optional<SSLSocketFactory> encryption() {
+    private Optional<SSLSocketFactory> loadTlsFactory() {
         String password =
                 Optional.ofNullable(System.getenv("REGENTE_TLS_PASSWORD")).orElse("");
-        return Optional.ofNullable(tls).map(file -> Tls.serverSockets(file, password));
+        return Optional.ofNullable(tls).map(file -> Tls.createServerSocketFactory(file, password));
     }
 
-    /** Returns the addresses for clients: node K has the host of its election address, and port {@code base + K - 1}. */
-    private static Map<Integer, HostPort> addresses(String peers, int base) {
+    /**
+     * Returns the addresses for clients: node K has the host of its election address, and port {@code base + K - 1}.
+     */
+    private static Map<Integer, HostPort> parseClientAddresses(String peers, int base) {
         Map<Integer, HostPort> addresses = new TreeMap<>();
         for (String peer : peers.split(",", -1)) {
             String[] parts = peer.strip().split("=", 2);
@@ -410,17 +420,17 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the SQLite file, restricted to its owner. New {@code -wal} and {@code -shm} files inherit its
-     * permissions, but existing ones must be restricted separately.
+     * Creates the SQLite file if necessary, restricts it to its owner, and returns its path. New {@code -wal} and
+     * {@code -shm} files inherit its permissions, but existing ones must be restricted separately.
      */
-    private Path databaseFile() throws IOException {
+    private Path prepareDatabaseFile() throws IOException {
         for (String suffix : new String[] {"-wal", "-shm"}) {
-            DataFiles.restrict(data.resolve(service + ".db" + suffix));
+            DataFiles.restrictToOwner(data.resolve(service + ".db" + suffix));
         }
-        return DataFiles.restrictFile(data.resolve(service + ".db"));
+        return DataFiles.createOrRestrictFile(data.resolve(service + ".db"));
     }
 
-    private static PrintStream console() {
+    private static PrintStream openConsole() {
         String encoding = System.getProperty("stdout.encoding", System.getProperty("native.encoding", "UTF-8"));
         Charset charset = Charset.isSupported(encoding) ? Charset.forName(encoding) : StandardCharsets.UTF_8;
         return new PrintStream(new FileOutputStream(FileDescriptor.out), true, charset);

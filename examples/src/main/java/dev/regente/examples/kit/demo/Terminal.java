@@ -29,7 +29,7 @@ public record Terminal(Input lines, PrintStream out) {
         /**
          * Prints a question and reads one line.
          *
-         * @param secret whether it is a password, which is not shown
+         * @param secret whether the answer is a password, which must not be echoed
          * @return the line, or null at the end of input
          */
         String read(String question, boolean secret);
@@ -52,7 +52,7 @@ public record Terminal(Input lines, PrintStream out) {
     }
 
     /** Returns the terminal of this program. Arrow keys edit the line and recall earlier ones, except on Windows. */
-    @SuppressWarnings("SystemConsoleNull") // from Java 22 on, a pipe has a console too, which reads it as well
+    @SuppressWarnings("SystemConsoleNull") // Java 22 and later also return a working console for a pipe
     public static Terminal ofSystem() {
         Console console = System.console();
         if (console == null) {
@@ -61,32 +61,34 @@ public record Terminal(Input lines, PrintStream out) {
             return of(System.in, charset, new PrintStream(System.out, true, charset));
         }
         return new Terminal(
-                lineEditor().orElse((question, secret) -> {
+                createLineEditor().orElse((question, secret) -> {
                     char[] password = secret ? console.readPassword("%s", question) : null;
                     return secret ? password == null ? null : new String(password) : console.readLine("%s", question);
                 }),
                 new PrintStream(System.out, true, console.charset()));
     }
 
-    private static Optional<Input> lineEditor() {
+    private static Optional<Input> createLineEditor() {
         try {
             var terminal = TerminalBuilder.builder()
                     .system(true)
                     .dumb(false)
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
-            if (terminal.getWidth() == 0) { // line editing needs the terminal's width
+            if (terminal.getWidth() == 0) {
+                // Line editing does not work without the terminal's width.
                 terminal.close();
                 return Optional.empty();
             }
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
-                    .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true) // a password may have an exclamation mark
+                    .option(LineReader.Option.DISABLE_EVENT_EXPANSION, true) // passwords may contain "!"
                     .option(LineReader.Option.BRACKETED_PASTE, false)
                     .build();
-            // a tab is part of the text: there is nothing to complete
+            // Treat a tab as ordinary text, because there is nothing to complete.
             reader.getKeyMaps().get(LineReader.MAIN).bind(new Reference(LineReader.SELF_INSERT), "\t");
-            terminal.echo(false); // input that is typed ahead may be a password
+            // Turn echo off between questions, because input that is typed ahead may be a password.
+            terminal.echo(false);
             return Optional.of((question, secret) -> {
                 try {
                     return reader.readLine(question, secret ? '*' : null);
@@ -95,7 +97,8 @@ public record Terminal(Input lines, PrintStream out) {
                 }
             });
         } catch (IOException | RuntimeException e) {
-            return Optional.empty(); // the console is used instead
+            // The caller falls back to the plain console.
+            return Optional.empty();
         }
     }
 }

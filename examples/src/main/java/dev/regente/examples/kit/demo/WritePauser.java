@@ -13,34 +13,39 @@ import java.util.concurrent.TimeUnit;
  */
 public final class WritePauser {
     private final ClusterNode node;
-    /** Writes wait for this future. */
-    private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
+    /** Completes when the current pause ends. Writes block until then. */
+    private volatile CompletableFuture<Void> pauseEnd = CompletableFuture.completedFuture(null);
 
     /** Installs the hook that can block this node's writes. */
     public WritePauser(ClusterNode node) {
         this.node = node;
-        node.beforeWrite(this::awaitEnd);
+        node.setBeforeWriteHook(this::awaitPauseEnd);
     }
 
-    private void awaitEnd() {
-        if (!end.isDone()) {
+    private void awaitPauseEnd() {
+        if (!pauseEnd.isDone()) {
             node.log().writeMessage("log.frozen");
-            end.join();
+            pauseEnd.join();
         }
     }
 
-    /** Handles {@code ["CONGELAR",millis]}: holds all writes for this time; {@code "rede"} also cuts the network, 0 ends both. */
+    /**
+     * Handles the request {@code ["CONGELAR",millis]}, which blocks all writes for that many milliseconds. With {@code
+     * "rede"} as a third element, it also disconnects the node from its peers. A duration of 0 ends the pause. All
+     * other requests are passed to the node.
+     */
     public Line answer(Session session, Line request) {
         if (!request.verb().equals("CONGELAR")) {
             return node.answer(session, request);
         }
         String millis = request.text(1);
         Refusal.unless(millis.matches("[0-9]{1,5}"), "400", "freeze.millis");
-        end.complete(null);
+        pauseEnd.complete(null);
         if (!millis.equals("0")) {
             node.isolate(request.text(2, "").equals("rede"));
-            end = new CompletableFuture<>();
-            CompletableFuture<Void> unused = end.completeOnTimeout(null, Long.parseLong(millis), TimeUnit.MILLISECONDS)
+            pauseEnd = new CompletableFuture<>();
+            CompletableFuture<Void> unused = pauseEnd.completeOnTimeout(
+                            null, Long.parseLong(millis), TimeUnit.MILLISECONDS)
                     .thenRun(() -> node.isolate(false));
         }
         return Line.ok(millis);

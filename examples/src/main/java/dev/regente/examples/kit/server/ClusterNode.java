@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * One node of a cluster in which only the elected node is active. A service reads and writes through this class, which does
- * everything that concerns the election. Thread-safe.
+ * One node of a cluster in which only the elected node is active. A service reads and writes through this class, which
+ * handles everything related to the election. Thread-safe.
  */
 public final class ClusterNode implements AutoCloseable {
     private static final int HEARTBEATS_PER_LEASE = 5;
@@ -76,7 +76,10 @@ public final class ClusterNode implements AutoCloseable {
         return this;
     }
 
-    /** Explains at once why a node that was started alone serves no requests. */
+    /**
+     * Logs that this node needs a majority, so that the user knows why a node that was started alone serves no
+     * requests.
+     */
     private void logWaitingForPeers() {
         Roster roster = election.config().roster();
         if (roster.quorum() > 1) {
@@ -107,25 +110,25 @@ public final class ClusterNode implements AutoCloseable {
         if (lead != null && lead.isValid()) {
             return lead;
         }
-        throw notActive();
+        throw createNotActiveRefusal();
     }
 
-    private Refusal notActive() {
-        String address = coordinatorAddress();
+    private Refusal createNotActiveRefusal() {
+        String address = findCoordinatorAddress();
         return address.isEmpty() || address.equals(addresses.get(self).toString())
                 ? new Refusal("503", "no-coordinator")
                 : new Refusal("307", "redirect", address);
     }
 
-    /** Returns the coordinator's address for clients; empty if none is known. */
-    private String coordinatorAddress() {
+    /** Returns the address at which the coordinator serves clients, or an empty string if no coordinator is known. */
+    private String findCoordinatorAddress() {
         return election.leadership()
                 .leader()
                 .map(leader -> addresses.get(leader.number()).toString())
                 .orElse("");
     }
 
-    /** Returns who leads, as far as this node knows. */
+    /** Returns this node's current view of the leadership. */
     public Leadership leadership() {
         return election.leadership();
     }
@@ -133,7 +136,8 @@ public final class ClusterNode implements AutoCloseable {
     /**
      * Changes data in one transaction, with this node's token.
      *
-     * @throws Refusal if the work throws one; with code 307 or 503 if this node is not active or was replaced meanwhile
+     * @throws Refusal if {@code work} throws one, or with code 307 or 503 if this node is not active or has been
+     *     replaced in the meantime
      */
     public <T> T write(Function<Sql, T> work) {
         Lead lead = requireLead();
@@ -143,7 +147,7 @@ public final class ClusterNode implements AutoCloseable {
                 return store.write(lead.token(), work);
             } catch (StaleTokenException e) {
                 log.writeMessage("log.refused", e.getMessage());
-                throw notActive();
+                throw createNotActiveRefusal();
             } catch (Sql.Failure e) {
                 log.writeMessage("log.store-failed", e.getMessage());
                 throw Refusal.unknownOutcome();
@@ -152,7 +156,8 @@ public final class ClusterNode implements AutoCloseable {
     }
 
     /**
-     * Reads current data. Checks afterwards that this node still leads, so that no other node can have written meanwhile.
+     * Reads current data. Checks afterwards that this node still leads, so that no other node can have written
+     * meanwhile.
      *
      * @throws Refusal with code 307 or 503 if this node is not active
      */
@@ -173,12 +178,15 @@ public final class ClusterNode implements AutoCloseable {
         }
     }
 
-    /** Returns the log of this node, for the service too. */
+    /** Returns this node's log, which the service also writes to. */
     public OperationLog log() {
         return log;
     }
 
-    /** Answers {@code NOS} on every node, and other requests only on the active node or if the session allows it. */
+    /**
+     * Answers a request. Every node answers {@code NOS}, which lists the nodes. Other requests are answered only if
+     * this node is active, or if the session accepts them on an inactive node.
+     */
     public Line answer(Session session, Line request) {
         if (request.verb().equals("NOS")) {
             return listNodes();
@@ -191,7 +199,7 @@ public final class ClusterNode implements AutoCloseable {
 
     /** Returns {@code ["OK", this node, coordinator or "", all nodes...]}. */
     private Line listNodes() {
-        List<Object> elements = new ArrayList<>(List.of(addresses.get(self).toString(), coordinatorAddress()));
+        List<Object> elements = new ArrayList<>(List.of(addresses.get(self).toString(), findCoordinatorAddress()));
         addresses.values().forEach(address -> elements.add(address.toString()));
         return Line.ok(elements.toArray());
     }
@@ -200,11 +208,11 @@ public final class ClusterNode implements AutoCloseable {
      * Sets a hook for demonstrations and tests. It runs between the leadership check and the write, where only fencing
      * protects the data.
      */
-    public void beforeWrite(Runnable action) {
+    public void setBeforeWriteHook(Runnable action) {
         beforeWrite = action;
     }
 
-    /** Cuts this node's connections with the others, or repairs them: for demonstrations and tests. */
+    /** Disconnects this node from its peers, or reconnects it. This is meant for demonstrations and tests. */
     public void isolate(boolean isolated) {
         election.control().isolate(isolated);
     }

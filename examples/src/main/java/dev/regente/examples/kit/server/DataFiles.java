@@ -26,23 +26,23 @@ public final class DataFiles {
         }
         try {
             createDirectory(directory.toAbsolutePath().getParent());
-            return restrict(Files.createDirectories(directory));
+            return restrictToOwner(Files.createDirectories(directory));
         } catch (FileSystemException e) {
             throw new IOException("the directory " + directory + " cannot be created", e);
         }
     }
 
     /** Creates a file that only its owner can access, or restricts an existing one. */
-    public static Path restrictFile(Path file) throws IOException {
+    public static Path createOrRestrictFile(Path file) throws IOException {
         try {
-            return restrict(Files.createFile(file));
+            return restrictToOwner(Files.createFile(file));
         } catch (FileAlreadyExistsException e) {
-            return restrict(file);
+            return restrictToOwner(file);
         }
     }
 
     /** Removes all permissions of the group and of other users. Does nothing if the path does not exist. */
-    public static Path restrict(Path path) throws IOException {
+    public static Path restrictToOwner(Path path) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(path, PosixFileAttributeView.class);
         if (view != null && Files.exists(path)) {
             Set<PosixFilePermission> permissions = view.readAttributes().permissions();
@@ -50,7 +50,8 @@ public final class DataFiles {
                 try {
                     view.setPermissions(permissions);
                 } catch (FileSystemException e) {
-                    return path; // another user owns the file and controls its permissions
+                    // Another user owns the file and controls its permissions.
+                    return path;
                 }
             }
         }

@@ -26,9 +26,10 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * A server that reads requests and sends replies as lines, with one thread for each connection. A faulty client blocks only its
- * own connection: there are limits for the length of a request, and for the time to receive it and to send the reply. If the
- * maximum number of connections is reached, the server closes the connection that has been idle longest without a login.
+ * A server that reads requests and sends replies as lines, with one thread for each connection. A faulty client blocks
+ * only its own connection: there are limits for the length of a request, and for the time to receive it and to send the
+ * reply. If the maximum number of connections is reached, the server closes the connection that has been idle longest
+ * without a login.
  */
 public final class LineServer implements AutoCloseable {
 
@@ -53,7 +54,7 @@ public final class LineServer implements AutoCloseable {
     private final Limits limits;
     private final OperationLog log;
     private final Thread acceptor = newThread(this::accept);
-    /** Closes connections whose clients do not read. */
+    /** Closes a connection if its client does not read a reply in time. */
     private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1, LineServer::newThread);
 
     private final Set<Connection> openConnections = ConcurrentHashMap.newKeySet();
@@ -61,9 +62,9 @@ public final class LineServer implements AutoCloseable {
     private BiFunction<Session, Line, Line> handler;
 
     /**
-     * Opens the port; {@link #start} accepts clients.
+     * Binds the port. Clients are not accepted until {@link #start} is called.
      *
-     * @param tls required if clients connect from other machines
+     * @param tls the factory for TLS sockets, which is required if clients connect from other machines
      * @throws IOException if the port cannot be opened
      * @throws IllegalArgumentException if passwords would leave this machine unencrypted
      */
@@ -102,8 +103,9 @@ public final class LineServer implements AutoCloseable {
     /**
      * Starts to accept clients.
      *
-     * @param newFactory creates the session of a new connection
-     * @param newHandler answers a request of a session; a {@link Refusal} that it throws is sent as the reply
+     * @param newFactory the factory that creates the session for each new connection
+     * @param newHandler the function that answers a session's request; a {@link Refusal} that it throws is sent as the
+     *     reply
      */
     public LineServer start(Supplier<Session> newFactory, BiFunction<Session, Line, Line> newHandler) {
         sessionFactory = newFactory;
@@ -117,7 +119,8 @@ public final class LineServer implements AutoCloseable {
         while (!socket.isClosed()) {
             try {
                 addConnection(socket.accept());
-            } catch (IOException | RuntimeException e) { // for example, no file descriptor is free
+            } catch (IOException | RuntimeException e) {
+                // Accepting can fail temporarily, for example when the process has run out of file descriptors.
                 if (!socket.isClosed()) {
                     log.writeMessage("log.accept-failed");
                     LockSupport.parkNanos(RETRY_NANOS);
@@ -142,16 +145,20 @@ public final class LineServer implements AutoCloseable {
         try {
             newThread(connection).start();
         } catch (OutOfMemoryError e) {
-            connection.close(); // the system cannot start another thread
+            // The operating system cannot start another thread.
+            connection.close();
         }
     }
 
-    /** Refuses a client; without a reply if encrypted: a TLS handshake could block this thread, which accepts all clients. */
+    /**
+     * Refuses a client because the server is full. With TLS no reply is sent, because the handshake could block this
+     * thread, which accepts all clients.
+     */
     private void refuse(Socket client) throws IOException {
         try (client) {
             if (tls.isEmpty()) {
                 Line full = new Refusal("503", "full").toLine(new Messages("pt", LineServer.class));
-                client.getOutputStream().write(full.bytes());
+                client.getOutputStream().write(full.toBytes());
             }
         }
     }
@@ -166,7 +173,8 @@ public final class LineServer implements AutoCloseable {
     public void close() {
         try {
             socket.close();
-            acceptor.join(); // the port stays bound until this thread exits
+            // The port stays bound until the accepting thread exits.
+            acceptor.join();
         } catch (IOException e) {
             log.writeMessage("log.close-failed", e.getMessage());
         } catch (InterruptedException e) {
@@ -182,7 +190,10 @@ public final class LineServer implements AutoCloseable {
         private final Session session = sessionFactory.get();
         private Messages texts = new Messages("pt", session.getClass());
         private OutputStream out;
-        /** Whether the server waits for the client's next request, since {@link #idleSince}. */
+        /**
+         * Whether the server is waiting for the client's next request. {@link #idleSince} holds the time at which it
+         * began to wait.
+         */
         private volatile boolean idle = true;
 
         private volatile long idleSince = System.nanoTime();
@@ -201,7 +212,7 @@ public final class LineServer implements AutoCloseable {
                 out = stream.getOutputStream();
                 answerRequests(new LineReader(stream));
             } catch (IOException e) {
-                // the client disconnected or was too slow
+                // The client disconnected or was too slow.
             } finally {
                 openConnections.remove(this);
                 log.writeMessage("log.disconnected", peer);
@@ -245,13 +256,17 @@ public final class LineServer implements AutoCloseable {
 
         private void send(Line line) throws IOException {
             idleSince = System.nanoTime();
-            idle = true; // set before the client can receive the reply
+            // Mark the connection as idle before the client can receive the reply.
+            idle = true;
             Future<?> timeout = timer.schedule(this::close, limits.line().toMillis(), TimeUnit.MILLISECONDS);
-            out.write(line.bytes());
+            out.write(line.toBytes());
             timeout.cancel(false);
         }
 
-        /** Discards unread input for a moment: closing with unread bytes could destroy the reply on its way. */
+        /**
+         * Discards unread input for a short time. Closing a socket with unread input resets the connection, and the
+         * client could then lose the reply.
+         */
         private void discardInput() throws IOException {
             client.shutdownOutput();
             Future<?> end = timer.schedule(this::close, DRAIN_SECONDS, TimeUnit.SECONDS);

@@ -14,8 +14,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Logs a node's operations on the screen and in a file, one line each with its time. Callers must leave out passwords, texts of
- * mails and names of patients. Thread-safe.
+ * Logs a node's operations on the screen and in a file, one line each with its time. Callers must leave out passwords,
+ * texts of mails and names of patients. Thread-safe.
  */
 public final class OperationLog implements AutoCloseable {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT);
@@ -36,9 +36,10 @@ public final class OperationLog implements AutoCloseable {
     /**
      * Creates a log.
      *
-     * @param node the name of the node, which is in each line
-     * @param screen receives each line
-     * @param file receives each line; when it is full, it is renamed to {@code FILE.old} and a new one begins
+     * @param node the name of the node, which is included in each line
+     * @param screen the stream to which each line is printed
+     * @param file the file to which each line is appended; when it is full, it is renamed to {@code FILE.old} and a new
+     *     file is started
      */
     public OperationLog(String node, PrintStream screen, Path file, Messages texts) {
         this.texts = texts;
@@ -48,21 +49,23 @@ public final class OperationLog implements AutoCloseable {
     }
 
     /** Returns the message with this key in the language of the log. */
-    public String text(String name, Object... values) {
-        return texts.textWithPlainNumbers(name, values);
+    public String format(String name, Object... values) {
+        return texts.formatWithPlainNumbers(name, values);
     }
 
     /** Logs the message with this key. */
     public void writeMessage(String name, Object... values) {
-        write(text(name, values));
+        write(format(name, values));
     }
 
-    /** Writes a line. The text may contain input of clients: control characters are removed, and a long text is cut. */
+    /**
+     * Writes a line. The text may contain client input, so control characters are removed and long text is truncated.
+     */
     public synchronized void write(String text) {
         if (closed) {
             return;
         }
-        String shown = PlainText.line(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)));
+        String shown = PlainText.toSingleLine(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH)));
         String line = TIME.format(LocalDateTime.now(ZoneId.systemDefault())) + " " + node + " " + shown;
         screen.println(line);
         try {
@@ -72,7 +75,7 @@ public final class OperationLog implements AutoCloseable {
             Files.writeString(
                     file, line + System.lineSeparator(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            screen.println(text("log.file-failed", file, e.getMessage()));
+            screen.println(format("log.file-failed", file, e.getMessage()));
         }
     }
 

@@ -12,12 +12,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Hashes and checks passwords with bcrypt. After five wrong attempts a name is locked for one minute, whether the account exists
- * or not. Each node counts the attempts in its own memory. Thread-safe.
+ * Hashes and checks passwords with bcrypt. After five wrong attempts a name is locked for one minute, whether the
+ * account exists or not. Each node counts the attempts in its own memory. Thread-safe.
  */
 public final class Passwords {
     private static final int MIN_LENGTH = 6;
-    /** In bytes; bcrypt ignores all further ones. */
+    /** The maximum length of a password in bytes. bcrypt ignores any further bytes. */
     private static final int MAX_BYTES = 72;
 
     private static final int MAX_FAILURES = 5;
@@ -43,7 +43,8 @@ public final class Passwords {
     /**
      * Creates a password checker.
      *
-     * @param cost hashes with 2 to the power of this number of rounds, 4 to 31; 10 takes a tenth of a second
+     * @param cost the bcrypt cost factor from 4 to 31; hashing uses 2 to the power of this number of rounds, and 10
+     *     takes about a tenth of a second
      * @param nanos a monotonic clock in nanoseconds
      */
     public Passwords(int cost, LongSupplier nanos) {
@@ -58,26 +59,28 @@ public final class Passwords {
      * @throws Refusal if the password is too short or too long
      */
     public String hash(String password) {
-        if (password.length() < MIN_LENGTH || bytes(password).length > MAX_BYTES) {
+        if (password.length() < MIN_LENGTH || toUtf8(password).length > MAX_BYTES) {
             throw new Refusal("400", "password.length", String.valueOf(MIN_LENGTH), String.valueOf(MAX_BYTES));
         }
-        return withPermit(() -> new String(BCrypt.withDefaults().hash(cost, bytes(password)), StandardCharsets.UTF_8));
+        return withPermit(() -> new String(BCrypt.withDefaults().hash(cost, toUtf8(password)), StandardCharsets.UTF_8));
     }
 
     /**
-     * Whether a password is right.
+     * Checks a password, and counts a failed attempt if it is wrong. Returns true if the password is correct.
      *
      * @param name the name for which attempts are counted
-     * @param hash the hash of the right password; empty if there is no such account, which takes as long and returns false
+     * @param hash the hash of the correct password, or empty if there is no such account; the check then takes just as
+     *     long and returns false
      * @throws Refusal with code 423 while the name is locked
      */
-    public boolean matches(String name, String password, Optional<String> hash) {
+    public boolean verify(String name, String password, Optional<String> hash) {
         checkNotLocked(name);
         return withPermit(() -> {
-            checkNotLocked(name); // other threads may have locked this name while this one waited
-            byte[] typed = bytes(password);
+            // Check again, because other threads may have locked the name while this thread waited for a permit.
+            checkNotLocked(name);
+            byte[] typed = toUtf8(password);
             boolean same = typed.length <= MAX_BYTES
-                    && BCrypt.verifyer().verify(typed, bytes(hash.orElse(dummyHash))).verified;
+                    && BCrypt.verifyer().verify(typed, toUtf8(hash.orElse(dummyHash))).verified;
             countAttempt(name, same && hash.isPresent());
             return same && hash.isPresent();
         });
@@ -86,39 +89,40 @@ public final class Passwords {
     /**
      * Records a successful login with another credential, such as a booking code, and resets the failed attempts.
      *
-     * @throws Refusal with code 423 while the name is locked: a code may not be guessed more often than a password
+     * @throws Refusal with code 423 while the name is locked, so that a code cannot be guessed more often than a
+     *     password
      */
     public void acceptOtherCredential(String name) {
         checkNotLocked(name);
         countAttempt(name, true);
     }
 
-    /** Forgets the wrong attempts of a name, which may log in again at once. */
+    /** Resets the failed attempts of a name, so that the user can log in again immediately. */
     public synchronized void unlock(String name) {
-        failures.remove(key(name));
+        failures.remove(truncateName(name));
     }
 
     private synchronized void checkNotLocked(String name) {
-        Failures known = failures.get(key(name));
+        Failures known = failures.get(truncateName(name));
         if (known != null && known.count() >= MAX_FAILURES) {
             long left = LOCK_TIME.toNanos() - (nanos.getAsLong() - known.lastNanos());
             if (left > 0) {
                 throw new Refusal(
                         "423", "password.locked", Duration.ofNanos(left).toSeconds() + 1 + " s");
             }
-            failures.remove(key(name));
+            failures.remove(truncateName(name));
         }
     }
 
     private synchronized void countAttempt(String name, boolean success) {
-        Failures before = failures.remove(key(name));
+        Failures before = failures.remove(truncateName(name));
         if (!success) {
-            failures.put(key(name), new Failures(before == null ? 1 : before.count() + 1, nanos.getAsLong()));
+            failures.put(truncateName(name), new Failures(before == null ? 1 : before.count() + 1, nanos.getAsLong()));
         }
     }
 
     /** Shortens a name, so that long names cannot fill the memory. No account has such a long name. */
-    private static String key(String name) {
+    private static String truncateName(String name) {
         return name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH));
     }
 
@@ -131,7 +135,7 @@ public final class Passwords {
         }
     }
 
-    private static byte[] bytes(String text) {
+    private static byte[] toUtf8(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
     }
 }

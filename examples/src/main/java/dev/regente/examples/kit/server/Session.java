@@ -2,7 +2,10 @@ package dev.regente.examples.kit.server;
 
 import dev.regente.examples.kit.Line;
 
-/** The session of one connection: knows who is logged in, and answers the requests. Called by one thread. */
+/**
+ * The state of one client connection. It tracks who is logged in and answers the client's requests. Only one thread
+ * calls its methods.
+ */
 public interface Session {
     /** The usual maximum length of a request, in bytes. */
     int USUAL_MAX_BYTES = 64 * 1024;
@@ -10,10 +13,10 @@ public interface Session {
     /** Answers a request. A {@link dev.regente.examples.kit.Refusal} that it throws is sent as the reply. */
     Line answer(Line request);
 
-    /** Whether the client is logged in. Such a connection is never closed to make room for another. */
+    /** Returns whether the client is logged in. Such a connection is never closed to make room for another. */
     boolean isLoggedIn();
 
-    /** Whether to close the connection after the last reply. */
+    /** Returns whether the server should close the connection after sending the current reply. */
     default boolean isEnded() {
         return false;
     }
@@ -23,7 +26,7 @@ public interface Session {
         return USUAL_MAX_BYTES;
     }
 
-    /** Whether this node answers such a request while it is not active. */
+    /** Returns whether this node answers such a request while it is not active. */
     default boolean answersWhenInactive(Line request) {
         return false;
     }

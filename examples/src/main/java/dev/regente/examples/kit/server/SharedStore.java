@@ -35,20 +35,23 @@ public final class SharedStore implements AutoCloseable {
      * Opens the database.
      *
      * @param location a file for SQLite, or {@code jdbc:postgresql://...}
-     * @param resource the name of the guard's row
+     * @param resource the name of the row in which the guard stores the highest token
      * @throws SQLException if the database cannot be opened
      */
     public SharedStore(String location, String resource) throws SQLException {
-        database = location.startsWith("jdbc:postgresql:") ? postgres(location) : sqlite(location);
+        database =
+                location.startsWith("jdbc:postgresql:") ? createPostgresSource(location) : createSqliteSource(location);
         guard = JdbcGuard.of(resource);
         guard.prepare(database);
         openConnection = database.getConnection();
     }
 
-    private static DataSource sqlite(String location) {
+    private static DataSource createSqliteSource(String location) {
         SQLiteConfig config = new SQLiteConfig();
-        config.setJournalMode(SQLiteConfig.JournalMode.WAL); // reads never wait for writes
-        config.setSynchronous(SQLiteConfig.SynchronousMode.FULL); // a committed transaction is on disk
+        // With a write-ahead log, reads never wait for writes.
+        config.setJournalMode(SQLiteConfig.JournalMode.WAL);
+        // Each commit waits until the data is on disk.
+        config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         config.setTransactionMode(SQLiteConfig.TransactionMode.IMMEDIATE);
         config.setBusyTimeout(WAIT_MILLIS);
         SQLiteDataSource source = new SQLiteDataSource(config);
@@ -56,12 +59,12 @@ public final class SharedStore implements AutoCloseable {
         return source;
     }
 
-    private static DataSource postgres(String location) {
+    private static DataSource createPostgresSource(String location) {
         PGSimpleDataSource source = new PGSimpleDataSource();
         source.setUrl(location);
         source.setConnectTimeout(WAIT_MILLIS / 1000);
         source.setSocketTimeout(TRANSACTION_MILLIS / 1000);
-        // a node that is paused inside a transaction must not block its successor for ever
+        // A node that is paused inside a transaction must not block the next leader forever.
         source.setOptions(
                 "-c idle_in_transaction_session_timeout=" + TRANSACTION_MILLIS + " -c lock_timeout=" + WAIT_MILLIS);
         return source;
@@ -73,14 +76,16 @@ public final class SharedStore implements AutoCloseable {
      */
     public static boolean isTemporary(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
+        // SQL state 08004 is permanent: the server's configuration rejects the connection.
         return TEMPORARY_SQLITE_CODES.contains(failure.getErrorCode() & 0xFF)
-                || (state.matches("(08|53|57).*") && !state.equals("08004")); // 08004: a setting rejects the connection
+                || (state.matches("(08|53|57).*") && !state.equals("08004"));
     }
 
     /**
-     * Changes data in one transaction with a token.
+     * Changes data in one transaction that is fenced with the given token.
      *
-     * @throws dev.regente.election.fencing.StaleTokenException if a newer node has written; nothing was changed
+     * @throws dev.regente.election.fencing.StaleTokenException if a leader with a newer token has already written; in
+     *     that case nothing was changed
      * @throws Sql.Failure if the database fails; the transaction may have been committed
      */
     public <T> T write(long token, Function<Sql, T> work) {
@@ -92,7 +97,7 @@ public final class SharedStore implements AutoCloseable {
         }
     }
 
-    /** Reads committed data. Each statement sees the data of one moment. */
+    /** Reads committed data. Each statement sees a consistent snapshot. */
     public <T> T read(Function<Sql, T> work) {
         try (Connection connection = database.getConnection()) {
             return work.apply(new Sql(connection));
@@ -106,7 +111,8 @@ public final class SharedStore implements AutoCloseable {
         try {
             openConnection.close();
         } catch (SQLException e) {
-            return; // the connection was broken: there is nothing left to close
+            // The connection was already broken, so there is nothing left to close.
+            return;
         }
     }
 }

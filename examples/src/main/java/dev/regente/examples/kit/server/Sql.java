@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs SQL statements inside a transaction. Values are always bound, never part of the SQL text. If the database fails, each
- * method throws {@link Failure} and the transaction is rolled back.
+ * Runs SQL statements inside a transaction. Values are always bound, never part of the SQL text. If the database fails,
+ * each method throws {@link Failure} and the transaction is rolled back.
  */
 public final class Sql {
     private final Connection connection;
@@ -19,10 +19,10 @@ public final class Sql {
         this.connection = connection;
     }
 
-    /** Converts a row of a result. */
+    /** Converts one row of a query result into an object. */
     @FunctionalInterface
     public interface RowMapper<T> {
-        /** Returns the value of the current row; never null. */
+        /** Returns the object for the current row, which must not be null. */
         T map(ResultSet row) throws SQLException;
     }
 
@@ -43,7 +43,7 @@ public final class Sql {
     }
 
     /** Returns all rows of a query. */
-    public <T> List<T> all(RowMapper<T> row, String sql, Object... values) {
+    public <T> List<T> queryAll(RowMapper<T> row, String sql, Object... values) {
         try (PreparedStatement statement = prepare(sql, values);
                 ResultSet result = statement.executeQuery()) {
             List<T> rows = new ArrayList<>();
@@ -57,21 +57,21 @@ public final class Sql {
     }
 
     /** Returns the first row of a query. */
-    public <T> Optional<T> first(RowMapper<T> row, String sql, Object... values) {
-        return all(row, sql, values).stream().findFirst();
+    public <T> Optional<T> queryFirst(RowMapper<T> row, String sql, Object... values) {
+        return queryAll(row, sql, values).stream().findFirst();
     }
 
     /** Returns the first column of the first row as text. */
-    public Optional<String> text(String sql, Object... values) {
-        return first(row -> row.getString(1), sql, values);
+    public Optional<String> queryText(String sql, Object... values) {
+        return queryFirst(row -> row.getString(1), sql, values);
     }
 
     /** Returns the first column of the first row as a number, or 0 if there is no row. */
-    public long number(String sql, Object... values) {
-        return first(row -> row.getLong(1), sql, values).orElse(0L);
+    public long queryLong(String sql, Object... values) {
+        return queryFirst(row -> row.getLong(1), sql, values).orElse(0L);
     }
 
-    /** Whether the current schema has a table of this name, which is in lower case. */
+    /** Returns whether the current schema has a table with this name. The name must be in lower case. */
     public boolean hasTable(String name) {
         try (ResultSet found =
                 connection.getMetaData().getTables(connection.getCatalog(), connection.getSchema(), name, null)) {

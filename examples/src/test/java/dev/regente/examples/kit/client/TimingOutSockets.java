@@ -45,7 +45,7 @@ public final class TimingOutSockets extends SocketFactory {
 
     /** Ends all sockets that were created so far. */
     public void endAll() {
-        byte[] timeout = Line.of("ERRO", "408", "tempo esgotado").bytes();
+        byte[] timeout = Line.of("ERRO", "408", "tempo esgotado").toBytes();
         open.forEach(socket -> socket.end = new ByteArrayInputStream(timeout));
         open.clear();
     }

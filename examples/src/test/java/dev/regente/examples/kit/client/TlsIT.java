@@ -94,7 +94,7 @@ class TlsIT {
         PrintStream silent = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
         Optional<SSLSocketFactory> encryption = Optional.of(certificate)
                 .filter(name -> !name.isEmpty())
-                .map(name -> Tls.serverSockets(dir.resolve(name + ".p12"), PASSWORD));
+                .map(name -> Tls.createServerSocketFactory(dir.resolve(name + ".p12"), PASSWORD));
         OperationLog log = new OperationLog("n1", silent, dir.resolve("log"));
         log.close(); // or a connection that ends late writes into the directory while it is deleted
         return new LineServer(at, encryption, limits, log).start(Echo::new, Session::answer);
@@ -157,7 +157,7 @@ class TlsIT {
         try (LineServer server = server(address, "right", new LineServer.Limits(1, TIMEOUT, Duration.ofMillis(300)));
                 LineConnection slowReader = connect("right")) {
             assertThat(slowReader.call("hello")).isEqualTo(Line.of("hello"));
-            slowReader.send(Line.of("LONG").bytes());
+            slowReader.send(Line.of("LONG").toBytes());
             awaitConnection(server).close();
         }
     }
@@ -182,7 +182,7 @@ class TlsIT {
 
     @Test
     void unusableCertificateIsReported() {
-        assertThatThrownBy(() -> Tls.serverSockets(dir.resolve("right.p12"), "wrong"))
+        assertThatThrownBy(() -> Tls.createServerSocketFactory(dir.resolve("right.p12"), "wrong"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("the certificate in ");
     }

@@ -25,7 +25,7 @@ class LocalClusterIT {
                 FailingNode.class,
                 dir,
                 1,
-                LocalCluster.freePort(1),
+                LocalCluster.findFreeBasePort(1),
                 node -> List.of(),
                 output::add,
                 new Messages("pt", FailingNode.class))) {

@@ -30,7 +30,7 @@ class DataFilesTest {
         Path data = DataFiles.createDirectory(dir.resolve("data").resolve("n1"));
         assertThat(permissions(data)).isEqualTo("rwx------");
         assertThat(permissions(data.getParent())).isEqualTo("rwx------");
-        assertThat(permissions(DataFiles.restrictFile(data.resolve("mail.db"))))
+        assertThat(permissions(DataFiles.createOrRestrictFile(data.resolve("mail.db"))))
                 .startsWith("rw")
                 .endsWith("------");
     }
@@ -39,9 +39,9 @@ class DataFilesTest {
     void filesOfOlderVersionsAreTakenFromOthers() throws IOException {
         Path file = Files.writeString(dir.resolve("mail.db"), "mails");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
-        assertThat(permissions(DataFiles.restrictFile(file))).isEqualTo("rw-------");
+        assertThat(permissions(DataFiles.createOrRestrictFile(file))).isEqualTo("rw-------");
         assertThat(file).hasContent("mails");
-        assertThat(DataFiles.restrict(dir.resolve("mail.db-wal"))).doesNotExist();
+        assertThat(DataFiles.restrictToOwner(dir.resolve("mail.db-wal"))).doesNotExist();
     }
 
     /** It may be the home directory, or one for all users. */

@@ -181,7 +181,7 @@ class LineServerIT {
     void unreadReplyIsAbandoned() throws IOException {
         try (Server server = new Server(new LineServer.Limits(10, DEFAULTS.idle(), Duration.ofMillis(300)));
                 LineConnection slowReader = server.connect()) {
-            slowReader.send(Line.of("LONG").bytes());
+            slowReader.send(Line.of("LONG").toBytes());
             long end = System.nanoTime() + Duration.ofMinutes(5).toNanos();
             while (server.server.connectionCount() == 0 && System.nanoTime() - end < 0) {
                 Thread.onSpinWait();

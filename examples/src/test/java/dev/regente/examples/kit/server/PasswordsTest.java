@@ -22,33 +22,33 @@ class PasswordsTest {
     @Test
     void onlyCorrectPasswordMatches() {
         assertThat(hash.get()).startsWith("$2a$04$").doesNotContain("secret1");
-        assertThat(passwords.matches("ana", "secret1", hash)).isTrue();
-        assertThat(passwords.matches("ana", "secret2", hash)).isFalse();
-        assertThat(passwords.matches("ana", "nobody's password", Optional.empty()))
+        assertThat(passwords.verify("ana", "secret1", hash)).isTrue();
+        assertThat(passwords.verify("ana", "secret2", hash)).isFalse();
+        assertThat(passwords.verify("ana", "nobody's password", Optional.empty()))
                 .isFalse();
-        assertThat(passwords.matches("ana", "secret1", hash)).isTrue();
+        assertThat(passwords.verify("ana", "secret1", hash)).isTrue();
     }
 
     @Test
     void fiveWrongPasswordsLockOnlyThatUserForAMinute() {
         for (int i = 0; i < 5; i++) {
-            assertThat(passwords.matches("ana", "wrong", hash)).isFalse();
+            assertThat(passwords.verify("ana", "wrong", hash)).isFalse();
         }
         nanos += Duration.ofSeconds(59).toNanos();
-        assertThatThrownBy(() -> passwords.matches("ana", "secret1", hash))
+        assertThatThrownBy(() -> passwords.verify("ana", "secret1", hash))
                 .isInstanceOf(Refusal.class)
                 .hasMessage("423 [password.locked, 2 s]");
-        assertThat(passwords.matches("bia", "secret1", hash)).isTrue();
+        assertThat(passwords.verify("bia", "secret1", hash)).isTrue();
         nanos += Duration.ofSeconds(1).toNanos();
-        assertThat(passwords.matches("ana", "secret1", hash)).isTrue();
+        assertThat(passwords.verify("ana", "secret1", hash)).isTrue();
     }
 
     @Test
     void correctPasswordResetsFailureCount() {
         for (int i = 0; i < 5; i++) {
-            passwords.matches("ana", "wrong", hash);
-            passwords.matches("ana", "wrong", hash);
-            assertThat(passwords.matches("ana", "secret1", hash)).isTrue();
+            passwords.verify("ana", "wrong", hash);
+            passwords.verify("ana", "wrong", hash);
+            assertThat(passwords.verify("ana", "secret1", hash)).isTrue();
         }
     }
 
@@ -65,7 +65,7 @@ class PasswordsTest {
             threads.add(new Thread(() -> {
                 try {
                     together.await();
-                    slow.matches("ana", "wrong", hash);
+                    slow.verify("ana", "wrong", hash);
                     answered.incrementAndGet();
                 } catch (InterruptedException | BrokenBarrierException e) {
                     throw new IllegalStateException(e);
@@ -85,10 +85,10 @@ class PasswordsTest {
     @Test
     void longUnknownNamesAreTruncatedInMemory() {
         for (int i = 0; i < 5; i++) {
-            assertThat(passwords.matches("x".repeat(60_000) + i, "wrong", Optional.empty()))
+            assertThat(passwords.verify("x".repeat(60_000) + i, "wrong", Optional.empty()))
                     .isFalse();
         }
-        assertThatThrownBy(() -> passwords.matches("x".repeat(60_000), "wrong", Optional.empty()))
+        assertThatThrownBy(() -> passwords.verify("x".repeat(60_000), "wrong", Optional.empty()))
                 .as("only their beginning is remembered")
                 .isInstanceOf(Refusal.class);
     }
@@ -98,6 +98,6 @@ class PasswordsTest {
         assertThatThrownBy(() -> passwords.hash("12345")).isInstanceOf(Refusal.class);
         assertThatThrownBy(() -> passwords.hash("é".repeat(37))).isInstanceOf(Refusal.class);
         assertThat(passwords.hash("é".repeat(36))).isNotEmpty();
-        assertThat(passwords.matches("long", "x".repeat(73), hash)).isFalse();
+        assertThat(passwords.verify("long", "x".repeat(73), hash)).isFalse();
     }
 }

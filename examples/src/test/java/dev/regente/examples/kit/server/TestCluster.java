@@ -134,7 +134,7 @@ public final class TestCluster implements AutoCloseable {
 
     /** Waits until a node serves, and returns its number. */
     public int awaitActive() throws IOException {
-        try (ClusterClient client = client()) {
+        try (ClusterClient client = createClient()) {
             client.call("ATIVO"); // an unknown request, which only the serving node answers
             HostPort at = client.currentNode();
             return addresses.keySet().stream()
@@ -150,12 +150,12 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /** A client that knows all nodes. */
-    public ClusterClient client() {
-        return client(ClientCallbacks.NONE);
+    public ClusterClient createClient() {
+        return createClient(ClientCallbacks.NONE);
     }
 
     /** A client that knows all nodes and uses these callbacks. */
-    public ClusterClient client(ClientCallbacks callbacks) {
+    public ClusterClient createClient(ClientCallbacks callbacks) {
         return new ClusterClient(List.copyOf(addresses.values()), START, sockets, callbacks);
     }
 

@@ -17,28 +17,31 @@ import java.util.TreeSet;
  * published notices and the senders of messages, never the state of the student's kernel.
  */
 public final class FollowedLeaderCheck implements Checker {
-    /** Which node may be followed as the leader. */
+    /** The rule that says which node may be followed as the leader. */
     public enum Rule {
-        /** Not checked. */
+        /** Any node may be followed; nothing is checked. */
         ANY,
-        /** A node that has been elected in this run. */
+        /** The followed node must have been elected in this run. */
         LEADER,
-        /** The same node as all others, during the whole run. */
+        /** All nodes must follow the same node during the whole run. */
         WINNER,
-        /** The highest node that it has heard within a timeout. */
+        /** Each node must follow the highest node from which it has received a message within the timeout. */
         HEARD,
-        /** The highest node that it does not suspect. */
+        /** Each node must follow the highest node that it does not suspect of having failed. */
         TRUSTED
     }
 
     /** What one node has learned about its peers since it last started. */
     private static final class View {
         NodeId leader;
-        /** When the process started, resumed, or began to follow nobody. */
+        /** The time at which the node last started, resumed from a pause, or lost its leader. */
         long since;
 
         final Map<NodeId, Long> lastHeard = new TreeMap<>();
-        /** When each peer was last heard again after a silence, or trusted again after a suspicion. */
+        /**
+         * For each peer, the time at which its messages resumed after a timeout, or at which it was trusted again after
+         * being suspected.
+         */
         final Map<NodeId, Long> backSince = new TreeMap<>();
 
         final Map<NodeId, Long> suspectedSince = new TreeMap<>();
@@ -46,7 +49,10 @@ public final class FollowedLeaderCheck implements Checker {
 
     private final Rule rule;
     private final long timeoutNanos;
-    /** The shortest silence after which a node that counts heartbeat periods may consider a peer failed. */
+    /**
+     * The shortest time without messages after which a node may consider a peer failed. It is one heartbeat interval
+     * less than the timeout, because solutions may count intervals.
+     */
     private final long shortestSilenceNanos;
     /**
      * How long a node may take to react. This allows solutions that check their peers only once per timeout; scenarios
@@ -81,7 +87,7 @@ public final class FollowedLeaderCheck implements Checker {
         } else if (occurrence.kind() == Occurrence.Kind.STARTED || occurrence.kind() == Occurrence.Kind.RESUMED) {
             view.since = now;
         } else if (occurrence.kind() == Occurrence.Kind.RECEIVED) {
-            if (rule == Rule.HEARD && silenceNanos(view, occurrence.from(), now) >= shortestSilenceNanos) {
+            if (rule == Rule.HEARD && nanosSinceLastMessage(view, occurrence.from(), now) >= shortestSilenceNanos) {
                 view.backSince.put(occurrence.from(), now);
             }
             view.lastHeard.put(occurrence.from(), now);
@@ -153,20 +159,22 @@ public final class FollowedLeaderCheck implements Checker {
         return null;
     }
 
-    private static long silenceNanos(View view, NodeId peer, long now) {
+    private static long nanosSinceLastMessage(View view, NodeId peer, long now) {
         return view.lastHeard.containsKey(peer) ? now - view.lastHeard.get(peer) : Long.MAX_VALUE;
     }
 
+    /** Returns whether the peer has been silent or suspected for so long that the node should have reacted. */
     private boolean isAbsentPastGrace(View view, NodeId peer, long now) {
         return now - view.since > timeoutNanos + graceNanos
                 && (rule == Rule.HEARD
-                        ? silenceNanos(view, peer, now) > timeoutNanos + graceNanos
+                        ? nanosSinceLastMessage(view, peer, now) > timeoutNanos + graceNanos
                         : now - view.suspectedSince.getOrDefault(peer, now) > graceNanos);
     }
 
+    /** Returns whether the peer has been active or trusted for so long that the node should have reacted. */
     private boolean isPresentPastGrace(View view, NodeId peer, long now) {
         boolean present = rule == Rule.HEARD
-                ? silenceNanos(view, peer, now) < shortestSilenceNanos
+                ? nanosSinceLastMessage(view, peer, now) < shortestSilenceNanos
                 : !view.suspectedSince.containsKey(peer);
         return present && now - Math.max(view.since, view.backSince.getOrDefault(peer, 0L)) > graceNanos;
     }

@@ -15,11 +15,11 @@ import java.util.TreeMap;
  * order. It is immutable because a search stores one in each state.
  *
  * @param order the sales that any node has recorded, in the order in which all nodes must record them
- * @param counts how many of them each running process has recorded
+ * @param counts the number of those sales that each running node has recorded since it last started
  */
 public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     public static final Ledger EMPTY = new Ledger(List.of(), Map.of());
-    /** The name of the property in violations. */
+    /** The property name under which violations of these checks are reported. */
     public static final String PROPERTY = "sales";
     /**
      * The maximum number of sales in a test. Every id has exactly two digits, so that no id is a substring of another.
@@ -30,11 +30,11 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
      * Returns the id of the sale with this number, starting at 1. The string is interned, so that {@code ==} behaves
      * the same in every test.
      */
-    public static String id(int number) {
+    public static String formatSaleId(int number) {
         return String.format(Locale.ROOT, "sale-%02d", number).intern();
     }
 
-    int count(NodeId node) {
+    int recordedCount(NodeId node) {
         return counts.getOrDefault(node, 0);
     }
 
@@ -44,7 +44,7 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
      * @param sold the ids that clients may have sent
      */
     public String findViolation(NodeId node, String sale, List<String> sold) {
-        int position = count(node);
+        int position = recordedCount(node);
         if (!sold.contains(sale)) {
             return "records \"" + PlainText.truncate(String.valueOf(sale)) + "\", which no client has sent";
         } else if (order.subList(0, position).contains(sale)) {
@@ -57,31 +57,37 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     }
 
     /** Returns the ledger after a node has recorded a sale that passed {@link #findViolation}. */
-    public Ledger with(NodeId node, String sale) {
+    public Ledger withRecordedSale(NodeId node, String sale) {
         List<String> longer = new ArrayList<>(order);
-        if (count(node) == order.size()) {
+        if (recordedCount(node) == order.size()) {
             longer.add(sale);
         }
         Map<NodeId, Integer> more = new TreeMap<>(counts);
-        more.put(node, count(node) + 1);
+        more.put(node, recordedCount(node) + 1);
         return new Ledger(longer, more);
     }
 
     /** Returns the ledger after a node has crashed. The node records from the beginning when it restarts. */
-    public Ledger without(NodeId node) {
+    public Ledger withCrashedNode(NodeId node) {
         Map<NodeId, Integer> fewer = new TreeMap<>(counts);
         fewer.remove(node);
         return new Ledger(order, fewer);
     }
 
-    /** Returns a violation if a recorded sale is on too few disks to be durable, or null if it is on a majority. */
+    /**
+     * Describes the violation if a recorded sale is stored on too few nodes to be durable. Returns null if a majority
+     * of the nodes have stored it.
+     */
     public static String findDurabilityViolation(String sale, long disks, int nodes) {
         return 2 * disks > nodes
                 ? null
                 : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks";
     }
 
-    /** Whether the id of a sale is somewhere in these stores. Their format is the student's choice. */
+    /**
+     * Returns whether the id of a sale is somewhere in these stores. All values are searched, because the student
+     * chooses the storage format.
+     */
     public static boolean isOnDisk(String sale, Map<String, List<Value>> stores) {
         return stores.values().stream().flatMap(List::stream).anyMatch(each -> contains(each, sale));
     }

@@ -25,7 +25,8 @@ public final class SalesClients implements Checker {
     private World world;
 
     /**
-     * A sale in a test: {@code 2s}, or {@code 2s to 3}.
+     * A sale that a test schedules. It is written as a time ({@code 2s}), or as a time and the node that receives it
+     * ({@code 2s to 3}).
      *
      * @param node the node that receives the sale exactly once, or null for a client that looks for the leader and
      *     retries
@@ -50,16 +51,16 @@ public final class SalesClients implements Checker {
     }
 
     /** Schedules the first request of each client. */
-    public void schedule(Simulation simulation, LeaderView view) {
+    public void scheduleRequests(Simulation simulation, LeaderView view) {
         world = simulation;
         for (int i = 0; i < orders.size(); i++) {
             Order order = orders.get(i);
-            Sale sale = new Sale(Ledger.id(i + 1));
+            Sale sale = new Sale(Ledger.formatSaleId(i + 1));
             Choices.Stream random = simulation.choices().stream("workload/" + sale.id());
             simulation.at(order.atNanos(), now -> {
                 sold.add(sale.id());
                 if (order.node() == null) {
-                    send(sale, now, view, random);
+                    sendUntilRecorded(sale, now, view, random);
                 } else {
                     now.ask(order.node(), LeaderView.PART, sale);
                 }
@@ -71,7 +72,7 @@ public final class SalesClients implements Checker {
      * Sends a sale to a leader and to a random node, and retries until a leader has recorded it. That leader receives
      * the sale once more, as if its acknowledgement had been lost.
      */
-    private void send(Sale sale, Simulation simulation, LeaderView view, Choices.Stream random) {
+    private void sendUntilRecorded(Sale sale, Simulation simulation, LeaderView view, Choices.Stream random) {
         List<NodeId> leaders = view.leaders(simulation);
         NodeId leader = leaders.isEmpty() ? null : leaders.get(random.choose(leaders.size()));
         NodeId any = simulation.nodes().get(random.choose(simulation.nodes().size()));
@@ -81,8 +82,9 @@ public final class SalesClients implements Checker {
         if (!any.equals(leader)) {
             simulation.ask(any, LeaderView.PART, sale);
         }
-        if (leader == null || !ledger.order().subList(0, ledger.count(leader)).contains(sale.id())) {
-            simulation.at(simulation.now() + RETRY_NANOS, later -> send(sale, later, view, random));
+        if (leader == null
+                || !ledger.order().subList(0, ledger.recordedCount(leader)).contains(sale.id())) {
+            simulation.at(simulation.now() + RETRY_NANOS, later -> sendUntilRecorded(sale, later, view, random));
         }
     }
 
@@ -90,19 +92,20 @@ public final class SalesClients implements Checker {
     public void after(Occurrence occurrence, World now) {
         NodeId node = occurrence.node();
         if (occurrence.kind() == Occurrence.Kind.CRASHED) {
-            ledger = ledger.without(node);
+            ledger = ledger.withCrashedNode(node);
         }
         for (Notice notice : occurrence.notices()) {
             if (notice instanceof Sale.Recorded recorded && !orders.isEmpty()) {
                 String violation = ledger.findViolation(node, recorded.id(), sold);
-                if (violation == null && ledger.count(node) == ledger.order().size()) {
+                if (violation == null
+                        && ledger.recordedCount(node) == ledger.order().size()) {
                     violation = findDurabilityViolation(recorded.id());
                 }
                 if (violation != null) {
                     now.violation(Ledger.PROPERTY, node, violation);
                     return;
                 }
-                ledger = ledger.with(node, recorded.id());
+                ledger = ledger.withRecordedSale(node, recorded.id());
             }
         }
     }
@@ -121,13 +124,13 @@ public final class SalesClients implements Checker {
      */
     public String findMissingSale() {
         for (int i = 0; i < orders.size(); i++) {
-            if (orders.get(i).node() == null && !ledger.order().contains(Ledger.id(i + 1))) {
-                return "no node has recorded " + Ledger.id(i + 1) + " by the end of the run";
+            if (orders.get(i).node() == null && !ledger.order().contains(Ledger.formatSaleId(i + 1))) {
+                return "no node has recorded " + Ledger.formatSaleId(i + 1) + " by the end of the run";
             }
         }
         for (NodeId node : world.nodes()) {
-            if (world.isUp(node) && ledger.count(node) < ledger.order().size()) {
-                return ledger.order().get(ledger.count(node)) + " was recorded, but node " + node.number()
+            if (world.isUp(node) && ledger.recordedCount(node) < ledger.order().size()) {
+                return ledger.order().get(ledger.recordedCount(node)) + " was recorded, but node " + node.number()
                         + " does not have it at the end of the run";
             }
         }

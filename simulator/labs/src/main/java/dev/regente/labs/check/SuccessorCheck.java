@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Checks that the nodes of a ring send messages only to their successor. They can learn other ids only from messages.
+ * Checks that the nodes of a ring send messages only to their successor. A node can learn the ids of the other nodes
+ * only from messages.
  */
 public final class SuccessorCheck implements Checker {
     private final Map<NodeId, NodeId> successors = new TreeMap<>();

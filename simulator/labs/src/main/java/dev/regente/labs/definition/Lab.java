@@ -22,10 +22,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 /**
- * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml};
- * {@code docs/labs/README.md} describes its keys.
+ * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml}; {@code
+ * docs/labs/README.md} describes its keys.
  *
- * @param name the name of its directory
+ * @param name the name of the lab's directory
  * @param kernel the simple name of the class that the student writes
  * @param successorOnly whether a node knows only itself and its successor, as on a ring
  * @param follows the rule for which leader a node may follow at any moment of a run
@@ -39,8 +39,8 @@ public record Lab(
         List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
     /**
-     * The seed of a test's first fixed run. It does not depend on the secret, and is above all seeds that {@code lab
-     * test} uses.
+     * The seed that identifies a test's first hand-written run (see {@link Fixed}). It does not depend on the teacher's
+     * secret, and is above all seeds that {@code lab test} uses for random runs.
      */
     private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
 
@@ -62,7 +62,7 @@ public record Lab(
             "search",
             "hidden");
 
-    /** A text in both languages. */
+    /** A text in English and Portuguese. */
     public record Text(String en, String pt) {
         public String in(boolean portuguese) {
             return portuguese ? pt : en;
@@ -93,13 +93,14 @@ public record Lab(
     /**
      * A test. Each run has a different seed, and so different latencies, losses and faults.
      *
-     * @param hint explains a failure
-     * @param randomIds whether each run draws the ids of its nodes, so that no node can know the highest without asking
+     * @param hint the advice that is shown to the student if the test fails
+     * @param randomIds whether each run assigns random ids to its nodes, so that a solution cannot assume which id is
+     *     the highest
      * @param draws whether the nodes must make a random choice in each run
      * @param messages the maximum number of messages per run, not counting heartbeats; negative for no limit
-     * @param sales when clients send sales, as {@link SalesClients.Order} reads it
-     * @param search null for a test with seeded runs
-     * @param hidden whether only the teacher runs it
+     * @param sales the times at which clients send sales, in the format of {@link SalesClients.Order}
+     * @param search the limits of the exhaustive search, or null if the test consists of seeded runs
+     * @param hidden whether the test is hidden from students and runs only during grading
      * @param fixed the hand-written runs, which are executed after the seeded ones
      */
     public record Test(
@@ -158,8 +159,8 @@ public record Lab(
             return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
         }
 
-        /** Returns a copy with another hint and other points. */
-        public Test with(Text otherHint, int otherPoints) {
+        /** Returns a copy of this test with the given hint and points. */
+        public Test withHintAndPoints(Text otherHint, int otherPoints) {
             return new Test(
                     number,
                     name,
@@ -179,7 +180,7 @@ public record Lab(
         }
     }
 
-    /** Returns this lab with other points for some of its tests, by their numbers. */
+    /** Returns a copy of this lab in which some tests have different points. The map's keys are the test numbers. */
     public Lab withPoints(Map<Integer, Integer> points) {
         for (Map.Entry<Integer, Integer> each : points.entrySet()) {
             if (each.getKey() < 1 || each.getKey() > tests.size() || each.getValue() < 0) {
@@ -187,23 +188,23 @@ public record Lab(
                         + ": the test must be from 1 to " + tests.size() + ", and the points must not be negative");
             }
         }
-        return withTests(test -> test.with(test.hint(), points.getOrDefault(test.number(), test.points())));
+        return mapTests(test -> test.withHintAndPoints(test.hint(), points.getOrDefault(test.number(), test.points())));
     }
 
     /** Returns this lab with hints that name the methods of the Python package. */
     public Lab withPythonHints() {
-        return withTests(test -> test.with(
+        return mapTests(test -> test.withHintAndPoints(
                 new Text(
                         PythonWording.adaptHint(test.hint().en()),
                         PythonWording.adaptHint(test.hint().pt())),
                 test.points()));
     }
 
-    private Lab withTests(UnaryOperator<Test> change) {
-        return with(tests.stream().map(change).toList());
+    private Lab mapTests(UnaryOperator<Test> change) {
+        return withTests(tests.stream().map(change).toList());
     }
 
-    private Lab with(List<Test> others) {
+    private Lab withTests(List<Test> others) {
         return new Lab(name, title, kernel, successorOnly, follows, others);
     }
 
@@ -213,26 +214,26 @@ public record Lab(
 
     /** Returns a copy that contains only this test, so that hidden tests are never sent to a submission's JVM. */
     public Lab withOnlyTest(Test test) {
-        return with(List.of(test));
+        return withTests(List.of(test));
     }
 
     /**
      * Reads a lab.
      *
-     * @throws ScenarioException with the place and the reason if a value is wrong
+     * @throws ScenarioException if a value is invalid; the message gives its location and the reason
      */
     public static Lab read(LabFiles files) throws IOException {
         String location = files.name() + "/lab.yaml";
         JsonNode root;
         try {
-            root = new ObjectMapper(new YAMLFactory()).readTree(files.text("lab.yaml"));
+            root = new ObjectMapper(new YAMLFactory()).readTree(files.readRequired("lab.yaml"));
         } catch (com.fasterxml.jackson.core.JacksonException e) {
             throw new ScenarioException(location + ", line "
                     + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
         }
         checkKeys(location, root, KEYS);
         List<Test> tests = new ArrayList<>();
-        // hidden tests come last, so that the others have the same numbers for students and teachers
+        // Hidden tests come last, so that the visible tests have the same numbers for students and teachers.
         for (boolean hidden : new boolean[] {false, true}) {
             for (JsonNode test : root.path("tests")) {
                 if (test.path("hidden").asBoolean() == hidden) {
@@ -263,8 +264,8 @@ public record Lab(
     private static Test parseTest(LabFiles files, String location, JsonNode node, int number) throws IOException {
         checkKeys(location, node, TEST_KEYS);
         List<ScenarioSource> scenarios = new ArrayList<>();
-        for (String file : seededScenarioFiles(node)) {
-            scenarios.add(scenario(files, file));
+        for (String file : listSeededScenarioFiles(node)) {
+            scenarios.add(readScenario(files, file));
         }
         List<Fixed> fixed = new ArrayList<>();
         if (node.has("fixed") && !node.get("fixed").isArray()) {
@@ -274,7 +275,9 @@ public record Lab(
         for (JsonNode run : node.path("fixed")) {
             checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
             fixed.add(new Fixed(
-                    scenario(files, fixedFile(run)), parseSettings(run), parseSales(location, run.path("sales"))));
+                    readScenario(files, findFixedScenarioFile(run)),
+                    parseSettings(run),
+                    parseSales(location, run.path("sales"))));
         }
         int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
@@ -311,22 +314,22 @@ public record Lab(
         return List.copyOf(settings);
     }
 
-    private static ScenarioSource scenario(LabFiles files, String file) throws IOException {
-        return new ScenarioSource(files.name() + "/" + file, files.text(file));
+    private static ScenarioSource readScenario(LabFiles files, String file) throws IOException {
+        return new ScenarioSource(files.name() + "/" + file, files.readRequired(file));
     }
 
     /** Returns the names of the scenario files of a test in a {@code lab.yaml}. */
-    public static List<String> scenarioFiles(JsonNode test) {
-        List<String> names = new ArrayList<>(seededScenarioFiles(test));
-        test.path("fixed").forEach(run -> names.add(fixedFile(run)));
+    public static List<String> listScenarioFiles(JsonNode test) {
+        List<String> names = new ArrayList<>(listSeededScenarioFiles(test));
+        test.path("fixed").forEach(run -> names.add(findFixedScenarioFile(run)));
         return names;
     }
 
-    private static String fixedFile(JsonNode run) {
+    private static String findFixedScenarioFile(JsonNode run) {
         return run.isObject() ? run.path("scenario").asText("scenario.yaml") : run.asText();
     }
 
-    private static List<String> seededScenarioFiles(JsonNode test) {
+    private static List<String> listSeededScenarioFiles(JsonNode test) {
         List<String> names = new ArrayList<>();
         test.path("scenario").forEach(each -> names.add(each.asText()));
         return names.isEmpty() ? List.of(test.path("scenario").asText("scenario.yaml")) : names;

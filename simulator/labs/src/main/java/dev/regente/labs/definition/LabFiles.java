@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * The files of a lab, in a directory or bundled with this program.
  *
  * @param name the name of the lab
- * @param directory null for a bundled lab
+ * @param directory the directory that contains the lab, or null for a bundled lab
  */
 public record LabFiles(String name, Path directory) {
     private static final Pattern COMMENT = Pattern.compile("(?m)(?<=(/\\*\\*|//) ).+?(?= \\*/$|$)");
@@ -50,7 +50,7 @@ public record LabFiles(String name, Path directory) {
         return new LabFiles(directory.getFileName().toString(), directory);
     }
 
-    /** Returns the text of a file with its original line ends; empty if the lab has no such file. */
+    /** Returns the text of a file with its original line endings, or an empty result if the lab has no such file. */
     public Optional<String> read(String file) throws IOException {
         if (directory != null) {
             Path path = directory.resolve(file).normalize();
@@ -63,27 +63,30 @@ public record LabFiles(String name, Path directory) {
         }
     }
 
-    /** Returns the text of a required file. */
-    public String text(String file) throws IOException {
+    /** Returns the text of a file, and throws {@link ScenarioException} if the lab has no such file. */
+    public String readRequired(String file) throws IOException {
         return read(file).orElseThrow(() -> new ScenarioException("the lab " + name + " has no file " + file));
     }
 
-    /** Returns the source of the starter class. If it exists only in English, its comments are translated. */
-    public String starter(String kernel, LocalizedTexts texts) throws IOException {
+    /**
+     * Returns the source of the starter class, the skeleton that students complete. If it exists only in English, its
+     * comments are translated.
+     */
+    public String readStarter(String kernel, LocalizedTexts texts) throws IOException {
         String file = "/" + kernel + ".java";
         Optional<String> portuguese = texts.portuguese() ? read("pt" + file) : Optional.empty();
         return portuguese.isPresent()
                 ? portuguese.get()
-                : COMMENT.matcher(text("en" + file))
+                : COMMENT.matcher(readRequired("en" + file))
                         .replaceAll(comment -> Matcher.quoteReplacement(texts.translate(comment.group())));
     }
 
     /** Returns all variants of the starter class: Java and Python, English and Portuguese. */
-    public List<SourceFile> starters(String kernel) throws IOException {
+    public List<SourceFile> readAllStarters(String kernel) throws IOException {
         String name = kernel + ".java";
-        List<SourceFile> starters = new ArrayList<>(List.of(JavaSource.of(name, text("en/" + name))));
+        List<SourceFile> starters = new ArrayList<>(List.of(JavaSource.of(name, readRequired("en/" + name))));
         read("pt/" + name).ifPresent(portuguese -> starters.add(JavaSource.of(name, portuguese)));
-        String python = PythonSource.fileOf(kernel);
+        String python = PythonSource.fileNameOf(kernel);
         for (String language : List.of("en/", "pt/")) {
             read(language + python).ifPresent(text -> starters.add(PythonSource.of(python, text)));
         }
@@ -94,15 +97,16 @@ public record LabFiles(String name, Path directory) {
     public void copy(String kernel, Path to, String... extraFiles) throws IOException {
         Set<String> names = new TreeSet<>(List.of(extraFiles));
         names.add("lab.yaml");
-        for (JsonNode test : new YAMLMapper().readTree(text("lab.yaml")).path("tests")) {
-            names.addAll(Lab.scenarioFiles(test));
+        for (JsonNode test : new YAMLMapper().readTree(readRequired("lab.yaml")).path("tests")) {
+            names.addAll(Lab.listScenarioFiles(test));
         }
         for (String language : List.of("en/", "pt/")) {
             names.add(language + kernel + ".java");
-            names.add(language + PythonSource.fileOf(kernel));
+            names.add(language + PythonSource.fileNameOf(kernel));
         }
         for (String each : names) {
-            Optional<String> text = read(each); // a class may be in English only
+            // Missing files are skipped, because a starter class may exist only in English.
+            Optional<String> text = read(each);
             if (text.isPresent()) {
                 Files.createDirectories(to.resolve(each).toAbsolutePath().getParent());
                 Files.writeString(to.resolve(each), text.get());

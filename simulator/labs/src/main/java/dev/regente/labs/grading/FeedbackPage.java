@@ -22,7 +22,7 @@ final class FeedbackPage {
     static void write(Path file, Lab lab, Grade grade, LocalizedTexts texts) throws IOException {
         String title = lab.title().in(texts.portuguese());
         String name = grade.submission().name();
-        StringBuilder page = new StringBuilder(html(
+        StringBuilder page = new StringBuilder(formatHtml(
                 """
                 <!DOCTYPE html>
                 <html lang="%s"><meta charset="utf-8"><meta name="viewport" content="width=device-width">\
@@ -36,7 +36,7 @@ final class FeedbackPage {
                 title,
                 grade.submission().late() ? name + " (" + texts.format("late") + ")" : name));
         if (grade.problem() != null) {
-            page.append(html("<pre>%s</pre>\n", grade.remark(texts)));
+            page.append(formatHtml("<pre>%s</pre>\n", grade.formatRemark(texts)));
         }
         for (boolean hidden : new boolean[] {false, true}) {
             List<Judge.Verdict> verdicts = grade.verdicts().stream()
@@ -46,11 +46,11 @@ final class FeedbackPage {
                 page.append(renderTable(verdicts, texts.format(hidden ? "hidden-tests" : "known-tests"), texts));
             }
         }
-        grade.warnings().forEach(warning -> page.append(html("<p>%s</p>\n", warning)));
+        grade.warnings().forEach(warning -> page.append(formatHtml("<p>%s</p>\n", warning)));
         if (grade.graded()) {
-            String points = grade.finalPoints(BigDecimal.valueOf(lab.points()), lab.points());
+            String points = grade.formatFinalPoints(BigDecimal.valueOf(lab.points()), lab.points());
             int penalty = grade.submission().penalty();
-            page.append(html(
+            page.append(formatHtml(
                     "<p><strong>%s</strong> %s</p>\n",
                     texts.format("total", points, lab.points()), penalty == 0 ? "" : texts.format("penalty", penalty)));
         }
@@ -58,25 +58,25 @@ final class FeedbackPage {
     }
 
     private static String renderTable(List<Judge.Verdict> verdicts, String title, LocalizedTexts texts) {
-        StringBuilder table = new StringBuilder(html(
+        StringBuilder table = new StringBuilder(formatHtml(
                 "<h2>%s</h2>\n<table><tr><th>%s<th>%s<th>%s\n",
                 title, texts.format("test"), texts.format("points"), texts.format("what")));
         verdicts.forEach(verdict -> table.append(renderRow(verdict, texts)));
         int maxPoints =
                 verdicts.stream().mapToInt(verdict -> verdict.test().points()).sum();
-        return table + html("</table>\n<p>%s</p>\n", texts.format("total", Grade.points(verdicts), maxPoints));
+        return table + formatHtml("</table>\n<p>%s</p>\n", texts.format("total", Grade.sumPoints(verdicts), maxPoints));
     }
 
     private static String renderRow(Judge.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
         String why = "";
         if (!verdict.passed()) {
-            String hint = verdict.hint(texts);
-            why = html(hint.isEmpty() ? "%s" : "%s<br>%s", texts.translate(verdict.reason()), hint);
+            String hint = verdict.findHint(texts);
+            why = formatHtml(hint.isEmpty() ? "%s" : "%s<br>%s", texts.translate(verdict.reason()), hint);
             String seed = Long.toString(verdict.seed());
-            why += test.hidden() ? "" : html("<br>%s", texts.format("try-it", test.number(), seed));
+            why += test.hidden() ? "" : formatHtml("<br>%s", texts.format("try-it", test.number(), seed));
         }
-        return html(
+        return formatHtml(
                         "<tr class=\"%s\"><td>%s. %s<td>%s&nbsp;/&nbsp;%s<td>",
                         verdict.passed() ? "ok" : "no",
                         test.number(),
@@ -88,7 +88,7 @@ final class FeedbackPage {
     }
 
     /** Escapes the values and inserts them into an HTML template. */
-    private static String html(String template, Object... values) {
+    private static String formatHtml(String template, Object... values) {
         return template.formatted(
                 Stream.of(values).map(text -> escape(text.toString())).toArray());
     }

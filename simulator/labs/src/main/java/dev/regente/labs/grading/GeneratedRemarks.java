@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Removes the remarks that an earlier grading generated from a comment in a grade sheet, and keeps what the teacher
- * wrote. It recognizes remarks in both languages.
+ * Removes generated remarks from a comment in a grade sheet, and keeps the text that the teacher wrote. It recognizes
+ * the remarks that an earlier grading added, in both English and Portuguese.
  */
 public final class GeneratedRemarks {
-    private static final String VALUE = "\0";
+    private static final String PLACEHOLDER_MARK = "\0";
     /** Matches the lines below a heading: compiler errors, their indented details, and uses of forbidden APIs. */
     private static final Pattern DETAIL =
             Pattern.compile("[^:]*\\.java:-?\\d+: .*|\\s{2,}\\S.*|[^\\s:]+\\.[^\\s:]+(, (line|linha) \\d+)?: .*; .*");
@@ -28,16 +28,16 @@ public final class GeneratedRemarks {
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?:", "|[^\\n.:]+)"));
         sentences = compileAlternatives(List.of(
-                pattern("lost", "\\d+", names, "\\d+"),
-                pattern("lost-hidden", "\\d+", names, "\\d+"),
-                pattern("penalty", "\\d+")));
+                buildRegex("lost", "\\d+", names, "\\d+"),
+                buildRegex("lost-hidden", "\\d+", names, "\\d+"),
+                buildRegex("penalty", "\\d+")));
         lines = compileAlternatives(List.of(
-                pattern("no-kernel", "\\S+"),
-                pattern("not-loaded", ".*"),
-                pattern("no-constructor", "\\S+"),
-                pattern("no-class", "\\S+") + " \\(.*\\)",
-                pattern("reserved", "[^:]+", "\\S+")));
-        headings = compileAlternatives(List.of(pattern("not-compiled"), pattern("forbidden")));
+                buildRegex("no-kernel", "\\S+"),
+                buildRegex("not-loaded", ".*"),
+                buildRegex("no-constructor", "\\S+"),
+                buildRegex("no-class", "\\S+") + " \\(.*\\)",
+                buildRegex("reserved", "[^:]+", "\\S+")));
+        headings = compileAlternatives(List.of(buildRegex("not-compiled"), buildRegex("forbidden")));
     }
 
     private static Pattern compileAlternatives(List<String> patterns) {
@@ -48,16 +48,16 @@ public final class GeneratedRemarks {
      * Returns a regular expression for a message in both languages, with the given expressions in place of its
      * arguments.
      */
-    private static String pattern(String sentence, String... values) {
+    private static String buildRegex(String sentence, String... values) {
         List<String> both = new ArrayList<>();
         for (boolean portuguese : new boolean[] {false, true}) {
             Object[] places = new Object[values.length];
             for (int i = 0; i < values.length; i++) {
-                places[i] = VALUE + i + VALUE;
+                places[i] = PLACEHOLDER_MARK + i + PLACEHOLDER_MARK;
             }
             String pattern = Pattern.quote(new LocalizedTexts(portuguese).format(sentence, places));
             for (int i = 0; i < values.length; i++) {
-                pattern = pattern.replace(VALUE + i + VALUE, "\\E" + values[i] + "\\Q");
+                pattern = pattern.replace(PLACEHOLDER_MARK + i + PLACEHOLDER_MARK, "\\E" + values[i] + "\\Q");
             }
             both.add(pattern);
         }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * The grade of a submission.
  *
  * @param verdicts the result of each test that finished; empty if no test could run
- * @param problem why not all tests could run, such as compiler errors; else null
+ * @param problem the reason why some tests could not run, such as compiler errors, or null if all tests ran
  * @param graded false if grading did not finish or the teacher must review the files; such a submission has no grade,
  *     rather than zero points
  * @param warnings remarks for the student that do not affect the points
@@ -26,15 +26,15 @@ public record Grade(
 
     /** Returns the points of the tests, before the penalty for lateness. */
     public int points() {
-        return points(verdicts);
+        return sumPoints(verdicts);
     }
 
-    public static int points(List<Judge.Verdict> verdicts) {
+    public static int sumPoints(List<Judge.Verdict> verdicts) {
         return verdicts.stream().mapToInt(Judge.Verdict::points).sum();
     }
 
     /** Returns the points after the late penalty, scaled so that the lab's full points equal {@code maxGrade}. */
-    public String finalPoints(BigDecimal maxGrade, int labPoints) {
+    public String formatFinalPoints(BigDecimal maxGrade, int labPoints) {
         return BigDecimal.valueOf(points())
                 .multiply(BigDecimal.valueOf(100 - submission.penalty()))
                 .multiply(maxGrade)
@@ -47,7 +47,7 @@ public record Grade(
      * Returns the comment for the student: why there is no grade, or where points were lost. Returns an empty string
      * for full points.
      */
-    public String remark(LocalizedTexts texts) {
+    public String formatRemark(LocalizedTexts texts) {
         if (!graded) {
             return texts.format("not-finished", problem);
         } else if (problem != null) {

@@ -43,7 +43,7 @@ public final class GradeSheet {
     private static final Pattern COMMENTS = Pattern.compile("(?iu)feedback comments|comentários d[eo] feedback");
     /** Matches the label of the row that holds each assignment's maximum points in Canvas and Google Classroom. */
     private static final Pattern MAX_POINTS_ROW = Pattern.compile("(?iu)points( possible)?|pontos( possíveis)?");
-    /** A number above zero. */
+    /** Matches a valid maximum grade, which is a number above zero. */
     private static final Pattern SCALE = Pattern.compile("(?=.*[1-9])\\d{1,6}([.,]\\d{1,6})?");
     /** Detects non-numeric grades, such as Canvas's EX for an excused student. */
     private static final Pattern HAS_LETTER = Pattern.compile("\\p{L}");
@@ -59,7 +59,7 @@ public final class GradeSheet {
 
     private final List<List<String>> rows = new ArrayList<>();
     private final char separator;
-    private final Instant written;
+    private final Instant lastModified;
     private final LocalizedTexts texts;
     private final int headerIndex;
     private final int id;
@@ -70,7 +70,7 @@ public final class GradeSheet {
     private GradeSheet(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
         this.outOf = outOf;
         this.texts = texts;
-        this.written = Files.getLastModifiedTime(file).toInstant();
+        this.lastModified = Files.getLastModifiedTime(file).toInstant();
         String content = PlainText.decode(Files.readAllBytes(file));
         this.separator = detectSeparator(content);
         try (CsvReader<CsvRecord> reader = CsvReader.builder()
@@ -99,8 +99,9 @@ public final class GradeSheet {
                     "sheet-column", file, column == null ? "" : column, String.join(", ", rows.get(headerIndex))));
         }
         for (List<String> row : studentRows()) {
-            String maxGrade = maxGrade(row);
-            boolean isStudent = !studentId(row).isEmpty() || !name(row).isBlank();
+            String maxGrade = findMaxGrade(row);
+            boolean isStudent =
+                    !readStudentId(row).isEmpty() || !readStudentName(row).isBlank();
             if (isStudent && maxGrade != null && !SCALE.matcher(maxGrade).matches()) {
                 throw new IllegalArgumentException(texts.format("sheet-maximum", file, maxGrade));
             }
@@ -111,19 +112,20 @@ public final class GradeSheet {
      * Returns the maximum grade of a row as written in the sheet, or null if the sheet has none and the lab's points
      * apply.
      */
-    private String maxGrade(List<String> row) {
+    private String findMaxGrade(List<String> row) {
         if (outOf != null) {
             return outOf;
         }
-        return findColumn(MAX_GRADE) >= 0 ? row.get(findColumn(MAX_GRADE)).strip() : maxGradeFromPointsRow();
+        return findColumn(MAX_GRADE) >= 0 ? row.get(findColumn(MAX_GRADE)).strip() : findMaxGradeInPointsRow();
     }
 
     /**
      * Reads a sheet.
      *
-     * @param column the name of the column for the points; null for that of Moodle
-     * @param outOf the maximum grade; null for that of the sheet
-     * @throws IllegalArgumentException if there is no such file, a column is missing, or the maximum grade is no number
+     * @param column the name of the column for the points, or null to use Moodle's grade column
+     * @param outOf the maximum grade, or null to use the maximum that the sheet specifies
+     * @throws IllegalArgumentException if there is no such file, a column is missing, or the maximum grade is not a
+     *     number
      */
     public static GradeSheet read(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
         if (!Files.isRegularFile(file)) {
@@ -132,19 +134,19 @@ public final class GradeSheet {
         return new GradeSheet(file, column, outOf, texts);
     }
 
-    /** Returns when the file was written. */
-    Instant written() {
-        return written;
+    /** Returns the time at which the sheet's file was last modified. */
+    Instant lastModified() {
+        return lastModified;
     }
 
     /** Returns the submission times by student id, omitting rows without a readable date. */
-    Map<String, Instant> dates() {
+    Map<String, Instant> readSubmissionDates() {
         Map<String, Instant> dates = new HashMap<>(); // looked up, never iterated
         int column = findColumn(MOODLE_DATE);
         for (List<String> row : studentRows()) {
-            Instant date = column < 0 ? null : SheetDate.read(row.get(column));
+            Instant date = column < 0 ? null : SheetDate.parse(row.get(column));
             if (date != null) {
-                dates.put(studentId(row), date);
+                dates.put(readStudentId(row), date);
             }
         }
         return dates;
@@ -154,11 +156,11 @@ public final class GradeSheet {
         return rows.subList(headerIndex + 1, rows.size());
     }
 
-    private String studentId(List<String> row) {
+    private String readStudentId(List<String> row) {
         return id < 0 ? "" : row.get(id).replaceAll("\\D", "");
     }
 
-    private String name(List<String> row) {
+    private String readStudentName(List<String> row) {
         return findColumns(NAMES).mapToObj(row::get).collect(Collectors.joining(" "));
     }
 
@@ -170,19 +172,19 @@ public final class GradeSheet {
     }
 
     /**
-     * Writes a copy with the grades.
+     * Writes a copy of this sheet with the grades filled in.
      *
      * @return the names of the students who have no row, or more than one
      */
-    public List<String> fill(Path to, Lab lab, List<Grade> grades) throws IOException {
+    public List<String> writeWithGrades(Path to, Lab lab, List<Grade> grades) throws IOException {
         int comment = findColumn(COMMENTS);
         GeneratedRemarks own = new GeneratedRemarks(lab);
-        Set<String> ids = studentRows().stream().map(this::studentId).collect(Collectors.toSet()); // never iterated
+        Set<String> ids = studentRows().stream().map(this::readStudentId).collect(Collectors.toSet()); // never iterated
         boolean numbered = grades.stream()
                 .anyMatch(grade -> ids.contains(grade.submission().id()));
         Map<String, List<List<String>>> byStudent = studentRows().stream()
                 .collect(Collectors.groupingBy(
-                        row -> numbered ? studentId(row) : normalizeName(name(row)))); // never iterated
+                        row -> numbered ? readStudentId(row) : normalizeName(readStudentName(row)))); // never iterated
         List<String> missing = new ArrayList<>();
         for (Grade grade : grades) {
             Submission student = grade.submission();
@@ -193,13 +195,13 @@ public final class GradeSheet {
             } else if (grade.graded()
                     && !HAS_LETTER.matcher(found.get(0).get(points)).find()) {
                 List<String> row = found.get(0);
-                row.set(points, formatPoints(grade, lab, maxGrade(row)));
+                row.set(points, formatPoints(grade, lab, findMaxGrade(row)));
                 if (comment >= 0) {
-                    row.set(comment, appendRemark(own.removeFrom(row.get(comment)), grade.remark(texts)));
+                    row.set(comment, appendRemark(own.removeFrom(row.get(comment)), grade.formatRemark(texts)));
                 }
             }
         }
-        write(to, rows, separator);
+        writeCsv(to, rows, separator);
         return missing;
     }
 
@@ -210,7 +212,7 @@ public final class GradeSheet {
     private static String formatPoints(Grade grade, Lab lab, String maxGrade) {
         BigDecimal scale =
                 maxGrade == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(maxGrade.replace(',', '.'));
-        String points = grade.finalPoints(scale, lab.points());
+        String points = grade.formatFinalPoints(scale, lab.points());
         return maxGrade != null && maxGrade.contains(",") ? points.replace('.', ',') : points;
     }
 
@@ -220,7 +222,7 @@ public final class GradeSheet {
     }
 
     /** Returns the maximum grade from the "Points possible" row, or null if there is none. */
-    private String maxGradeFromPointsRow() {
+    private String findMaxGradeInPointsRow() {
         return studentRows().stream()
                 .filter(row -> row.subList(0, points).stream()
                         .anyMatch(cell -> MAX_POINTS_ROW.matcher(cell.strip()).matches()))
@@ -230,7 +232,7 @@ public final class GradeSheet {
                 .orElse(null);
     }
 
-    /** Returns the index of the first column with such a name; -1 if there is none. */
+    /** Returns the index of the first column whose heading matches the pattern, or -1 if there is none. */
     private int findColumn(Pattern name) {
         return findColumns(name).findFirst().orElse(-1);
     }
@@ -264,13 +266,13 @@ public final class GradeSheet {
         return ',';
     }
 
-    /** Quotes text that a spreadsheet would take for a formula. */
+    /** Prefixes text with an apostrophe if a spreadsheet would otherwise interpret it as a formula. */
     static String escapeFormula(String text) {
         return text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
     }
 
     /** Writes a table with a byte order mark, without which Excel does not read UTF-8. */
-    static void write(Path file, List<List<String>> rows, char separator) throws IOException {
+    static void writeCsv(Path file, List<List<String>> rows, char separator) throws IOException {
         StringWriter text = new StringWriter();
         text.write('\uFEFF');
         try (CsvWriter writer = CsvWriter.builder().fieldSeparator(separator).build(text)) {

@@ -48,11 +48,12 @@ public final class Gradebook {
     public synchronized void add(int index, Grade grade) {
         grades[index] = grade;
         try {
-            write(grade);
+            writeFeedbackAndTable(grade);
         } catch (IOException e) {
-            unwritten.add(grade); // on Windows, a table that is open in a spreadsheet cannot be written
+            // The write is retried at the end. On Windows, it fails while the table is open in a spreadsheet.
+            unwritten.add(grade);
         }
-        reportProgress();
+        countAndReportProgress();
     }
 
     /** Adds a grade that was cached by an earlier grading. */
@@ -61,7 +62,7 @@ public final class Gradebook {
         add(index, grade);
     }
 
-    /** Leaves a submission without a grade. */
+    /** Counts a submission as done without giving it a grade. */
     public synchronized void skip() {
         notRegraded++;
         done++;
@@ -74,18 +75,18 @@ public final class Gradebook {
      */
     public synchronized void retryFailedWrites() throws IOException {
         for (Grade grade : unwritten) {
-            write(grade);
+            writeFeedbackAndTable(grade);
         }
         unwritten.clear();
     }
 
-    private void write(Grade grade) throws IOException {
+    private void writeFeedbackAndTable(Grade grade) throws IOException {
         String page = grade.submission().fileName() + ".html";
         FeedbackPage.write(directory.resolve("feedback").resolve(page), lab, grade, texts);
         writeTable();
     }
 
-    private void reportProgress() {
+    private void countAndReportProgress() {
         done++;
         long now = System.nanoTime();
         if (now - reported > PROGRESS_INTERVAL_NANOS && done < grades.length) {
@@ -102,7 +103,7 @@ public final class Gradebook {
         return Arrays.stream(grades).filter(Objects::nonNull).toList();
     }
 
-    public Path table() {
+    public Path tableFile() {
         return directory.resolve("grades.csv");
     }
 
@@ -117,15 +118,15 @@ public final class Gradebook {
             List<String> row = new ArrayList<>(List.of(
                     GradeSheet.escapeFormula(grade.submission().id()),
                     GradeSheet.escapeFormula(grade.submission().name()),
-                    grade.graded() ? grade.finalPoints(BigDecimal.valueOf(lab.points()), lab.points()) : "",
+                    grade.graded() ? grade.formatFinalPoints(BigDecimal.valueOf(lab.points()), lab.points()) : "",
                     grade.submission().late() ? texts.format("late") : "",
-                    GradeSheet.escapeFormula(grade.remark(texts))));
+                    GradeSheet.escapeFormula(grade.formatRemark(texts))));
             grade.verdicts().forEach(verdict -> row.add(Integer.toString(verdict.points())));
             while (row.size() < header.size()) {
                 row.add("");
             }
             rows.add(row);
         }
-        GradeSheet.write(table(), rows, ',');
+        GradeSheet.writeCsv(tableFile(), rows, ',');
     }
 }

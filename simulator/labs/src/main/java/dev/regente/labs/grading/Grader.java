@@ -38,7 +38,7 @@ import javax.crypto.spec.SecretKeySpec;
 /** Grades submissions, each in its own process. Thread-safe. */
 public final class Grader implements AutoCloseable {
     private static final String MAC = "HmacSHA256";
-    /** The seed of {@code lab test}. */
+    /** The first seed of the visible tests. It is the same one that {@code lab test} uses. */
     private static final long PUBLIC_SEED = 1;
 
     private final Lab lab;
@@ -56,7 +56,8 @@ public final class Grader implements AutoCloseable {
      * Creates a grader.
      *
      * @param starters the starter files that students were given
-     * @param secret determines the seeds of the hidden tests; if empty, they use the same seeds as the visible tests
+     * @param secret the bytes from which the seeds of the hidden tests are derived; if empty, hidden tests use the same
+     *     seeds as visible tests
      * @param maxSeconds the time after which a hanging submission is killed and left ungraded
      */
     public Grader(
@@ -75,7 +76,7 @@ public final class Grader implements AutoCloseable {
     }
 
     /** Sets whether Python submissions may run on a system that has no sandbox. */
-    public void trustPython(boolean trusts) {
+    public void setTrustsPython(boolean trusts) {
         trustsPython = trusts;
     }
 
@@ -99,12 +100,16 @@ public final class Grader implements AutoCloseable {
         try {
             PythonProgram python = PythonProgram.find(sources, lab.kernel(), starters, texts);
             if (python != null) {
-                return test(submission, python);
-            } else if (sources.files().isEmpty() && !sources.others().isEmpty()) {
+                return runTests(submission, python);
+            } else if (sources.javaFiles().isEmpty()
+                    && !sources.otherFileNames().isEmpty()) {
                 return Grade.ungraded(
-                        submission, List.of(), texts.format("not-java", String.join(", ", firstTen(sources.others()))));
+                        submission,
+                        List.of(),
+                        texts.format("not-java", String.join(", ", limitToTen(sources.otherFileNames()))));
             }
-            return test(submission, compile(SourceSelection.of(sources.files(), lab.kernel(), starters, texts)));
+            return runTests(
+                    submission, compile(SourceSelection.of(sources.javaFiles(), lab.kernel(), starters, texts)));
         } catch (UnusableSubmissionException e) {
             return new Grade(submission, List.of(), e.getMessage(), !e.needsReview(), List.of());
         } catch (UnfinishedRunException e) {
@@ -112,7 +117,7 @@ public final class Grader implements AutoCloseable {
         }
     }
 
-    private static List<String> firstTen(List<String> names) {
+    private static List<String> limitToTen(List<String> names) {
         return names.subList(0, Math.min(10, names.size()));
     }
 
@@ -126,9 +131,9 @@ public final class Grader implements AutoCloseable {
         }
     }
 
-    private Grade test(Submission submission, Program program) {
+    private Grade runTests(Submission submission, Program program) {
         try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
-            return test(submission, lab, process, program.warnings());
+            return runTests(submission, lab, process, program.warnings());
         }
     }
 
@@ -136,16 +141,17 @@ public final class Grader implements AutoCloseable {
      * Tests a Python submission. Python code cannot be checked reliably before it runs, so the sandbox is required
      * unless the teacher has opted out.
      */
-    private Grade test(Submission submission, PythonProgram program) throws UnusableSubmissionException {
+    private Grade runTests(Submission submission, PythonProgram program) throws UnusableSubmissionException {
         if (!sandbox.isolates() && !trustsPython) {
             throw UnusableSubmissionException.forReview(
                     texts.format("python-needs-sandbox", sandbox.explainUnavailable(texts)));
         }
-        try (PythonKernelFactory kernels = PythonKernelFactory.sandboxed(program, interpreter(), sandbox)) {
+        try (PythonKernelFactory kernels =
+                PythonKernelFactory.createSandboxed(program, getOrFindInterpreter(), sandbox)) {
             Future<?> limit = timer.schedule(kernels::killAfterTimeout, maxSeconds, TimeUnit.SECONDS);
             try {
                 kernels.load(texts);
-                return test(submission, lab.withPythonHints(), kernels, List.of());
+                return runTests(submission, lab.withPythonHints(), kernels, List.of());
             } finally {
                 limit.cancel(false);
             }
@@ -154,21 +160,22 @@ public final class Grader implements AutoCloseable {
         }
     }
 
-    private synchronized Python interpreter() {
+    private synchronized Python getOrFindInterpreter() {
         if (interpreter == null) {
             interpreter = Python.find();
         }
         return interpreter;
     }
 
-    private Grade test(Submission submission, Lab testedLab, KernelFactory kernels, List<String> compileWarnings) {
+    private Grade runTests(Submission submission, Lab testedLab, KernelFactory kernels, List<String> compileWarnings) {
         Set<String> warnings = new LinkedHashSet<>(compileWarnings);
         List<Judge.Verdict> verdicts = new ArrayList<>();
         try {
             Judge judge = new Judge(testedLab, kernels);
             for (Lab.Test test : testedLab.tests()) {
                 verdicts.add(judgeWithRetry(judge, test));
-                if (!test.hidden()) { // warnings from hidden tests could reveal what they do
+                if (!test.hidden()) {
+                    // Warnings from hidden tests are left out, because they could reveal what those tests do.
                     warnings.addAll(kernels.warnings(texts));
                 }
             }

@@ -48,9 +48,9 @@ public final class ResultCache {
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
     }
 
-    /** Returns the earlier result; null if there is none for these files. */
+    /** Returns the cached grade of a submission, or null if none is cached for these files. */
     public Grade find(Submission submission, List<? extends SourceFile> files) throws IOException {
-        Path file = file(submission);
+        Path file = cacheFileOf(submission);
         if (!Files.exists(file)) {
             return null;
         }
@@ -60,15 +60,16 @@ public final class ResultCache {
         } catch (com.fasterxml.jackson.core.JacksonException e) {
             return null;
         }
-        if (!result.path("of").asText().equals(digest(files))) {
+        if (!result.path("of").asText().equals(computeDigest(files))) {
             return null;
         }
         List<Judge.Verdict> verdicts = new ArrayList<>();
         for (JsonNode each : result.path("verdicts")) {
             Lab.Test test = lab.tests().get(each.path("test").asInt() - 1);
-            String hint = each.path("hint").asText(); // already worded for the submission's programming language
+            // The cached hint is already worded for the submission's programming language.
+            String hint = each.path("hint").asText();
             verdicts.add(new Judge.Verdict(
-                    test.with(new Lab.Text(hint, hint), test.points()),
+                    test.withHintAndPoints(new Lab.Text(hint, hint), test.points()),
                     each.path("runs").asInt(),
                     each.path("seed").asLong(),
                     each.path("reason").textValue()));
@@ -81,11 +82,11 @@ public final class ResultCache {
     /** Stores a result. If the submission is ungraded, deletes its earlier result instead. */
     public void store(Grade grade, List<? extends SourceFile> files) throws IOException {
         if (!grade.graded()) {
-            Files.deleteIfExists(file(grade.submission()));
+            Files.deleteIfExists(cacheFileOf(grade.submission()));
             return;
         }
         ObjectNode result = JSON.createObjectNode();
-        result.put("of", digest(files));
+        result.put("of", computeDigest(files));
         ArrayNode verdicts = result.putArray("verdicts");
         for (Judge.Verdict each : grade.verdicts()) {
             verdicts.addObject()
@@ -98,14 +99,14 @@ public final class ResultCache {
         result.put("problem", grade.problem());
         ArrayNode warnings = result.putArray("warnings");
         grade.warnings().forEach(warnings::add);
-        replaceFile(file(grade.submission()), JSON.writeValueAsBytes(result));
+        replaceFile(cacheFileOf(grade.submission()), JSON.writeValueAsBytes(result));
     }
 
-    private Path file(Submission submission) {
+    private Path cacheFileOf(Submission submission) {
         return directory.resolve(submission.fileName() + ".json");
     }
 
-    private String digest(List<? extends SourceFile> files) {
+    private String computeDigest(List<? extends SourceFile> files) {
         StringBuilder all = new StringBuilder(configuration);
         files.forEach(file -> all.append(file.name() + "\0" + file.text().length() + "\0" + file.text()));
         return Sha256.of(all.toString().getBytes(StandardCharsets.UTF_8));

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses the dates in Moodle's grade sheets, in English and Portuguese. They spell out the weekday and the month. */
+/**
+ * Parses the dates in Moodle's grade sheets, in English and Portuguese. These dates spell out the weekday and the
+ * month.
+ */
 public final class SheetDate {
     private static final List<String> MONTHS = List.of(
             "january janeiro",
@@ -38,7 +41,7 @@ public final class SheetDate {
      * Parses a date in this machine's time zone, which is also used for the deadline. Returns null if the text is not a
      * date.
      */
-    public static Instant read(String text) {
+    public static Instant parse(String text) {
         String plain = PlainText.normalize(text).replaceAll("[^a-z0-9:]+", " ").strip();
         Matcher parts = DAY_FIRST.matcher(plain);
         if (!parts.matches()) {
@@ -54,7 +57,7 @@ public final class SheetDate {
         try {
             return LocalDateTime.of(
                             Integer.parseInt(parts.group("year")),
-                            month(parts.group("month")),
+                            parseMonth(parts.group("month")),
                             Integer.parseInt(parts.group("day")),
                             hour,
                             Integer.parseInt(parts.group("minute")))
@@ -65,8 +68,8 @@ public final class SheetDate {
         }
     }
 
-    /** Returns the number of a month, which may be shortened; 0 if there is no such month. */
-    private static int month(String name) {
+    /** Returns the number of the month with this full or abbreviated name, or 0 if there is no such month. */
+    private static int parseMonth(String name) {
         for (int i = 0; i < MONTHS.size(); i++) {
             for (String month : MONTHS.get(i).split(" ")) {
                 if (month.startsWith(name)) {

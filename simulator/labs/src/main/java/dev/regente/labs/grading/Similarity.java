@@ -32,19 +32,19 @@ public final class Similarity {
     private final Set<Integer> common = new TreeSet<>();
     private final List<Fingerprint> programs = new ArrayList<>();
 
-    /** A program to compare, as the hashes of its sequences of tokens, in their order. */
+    /** A program to compare, represented by the sorted hashes of its token sequences. */
     public record Fingerprint(String name, List<Integer> sequences, boolean published) {
         public static Fingerprint of(String name, List<? extends SourceFile> sources) {
-            return new Fingerprint(name, Similarity.sequences(sources), false);
+            return new Fingerprint(name, Similarity.hashTokenSequences(sources), false);
         }
     }
 
     /** Two similar programs, and the percentage of the smaller one that is also in the other. */
     public record Pair(Fingerprint first, Fingerprint second, int percent) {}
 
-    /** Excludes the code that all students were given. */
+    /** Excludes a file that all students were given from the comparison. */
     public void exclude(SourceFile source) {
-        common.addAll(sequences(List.of(source)));
+        common.addAll(hashTokenSequences(List.of(source)));
     }
 
     public void add(Fingerprint program) {
@@ -77,7 +77,7 @@ public final class Similarity {
         return pairs;
     }
 
-    private static List<Integer> sequences(List<? extends SourceFile> sources) {
+    private static List<Integer> hashTokenSequences(List<? extends SourceFile> sources) {
         Set<Integer> sequences = new TreeSet<>();
         for (SourceFile source : sources) {
             List<String> normalized =
@@ -123,10 +123,10 @@ public final class Similarity {
     }
 
     /**
-     * Writes the hashes of the published solutions during the build. Starters are included, because the starter of one
-     * lab may solve another.
+     * Writes the hashes of the published solutions during the build. The starter files are included, because the
+     * starter file of one lab may solve another.
      *
-     * @param arguments the file to write, a directory, and the directories in it that have solutions
+     * @param arguments the output file, a base directory, and then the subdirectories that contain solutions
      */
     public static void main(String... arguments) throws IOException {
         StringBuilder lines = new StringBuilder();
@@ -144,7 +144,7 @@ public final class Similarity {
                 lines.append(name);
                 String text = Files.readString(file);
                 SourceFile source = name.endsWith(".py") ? PythonSource.of(name, text) : JavaSource.of(name, text);
-                for (int sequence : sequences(List.of(source))) {
+                for (int sequence : hashTokenSequences(List.of(source))) {
                     lines.append(' ').append(Integer.toUnsignedString(sequence, Character.MAX_RADIX));
                 }
                 lines.append('\n');

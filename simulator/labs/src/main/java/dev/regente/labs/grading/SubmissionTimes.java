@@ -28,14 +28,14 @@ public final class SubmissionTimes {
     }
 
     /**
-     * Chooses the times.
+     * Determines the submission time of each of the given submissions.
      *
-     * @param sheet null if there is none
-     * @param exported the times in the platform's export, by id
+     * @param sheet the grade sheet, or null if the teacher gave none
+     * @param exported the submission times from the platform's export, by submission id
      */
     public static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet, Map<String, Instant> exported)
             throws IOException {
-        Map<String, Instant> dates = new HashMap<>(sheet == null ? Map.of() : sheet.dates());
+        Map<String, Instant> dates = new HashMap<>(sheet == null ? Map.of() : sheet.readSubmissionDates());
         dates.putAll(exported);
         SubmissionTimes chosen = new SubmissionTimes(submissions.size());
         Map<String, Instant> written = new HashMap<>();
@@ -59,7 +59,10 @@ public final class SubmissionTimes {
     private static boolean looksLikeDownloadTimes(List<Instant> sorted, GradeSheet sheet) {
         int threshold = sorted.size() - sorted.size() / 5;
         if (sheet != null
-                && sorted.stream().filter(time -> time.isAfter(sheet.written())).count() >= threshold) {
+                && sorted.stream()
+                                .filter(time -> time.isAfter(sheet.lastModified()))
+                                .count()
+                        >= threshold) {
             return true;
         }
         for (int i = 0; threshold > 1 && i + threshold <= sorted.size(); i++) {
@@ -70,13 +73,13 @@ public final class SubmissionTimes {
         return false;
     }
 
-    /** Returns when it was handed in; null if that is not known. */
-    public Instant of(Submission submission) {
+    /** Returns the time at which a submission was handed in, or null if that time is unknown. */
+    public Instant findTime(Submission submission) {
         return times.get(submission.id());
     }
 
     /** Returns a warning for the teacher if some submissions have no recorded date, or null if all have one. */
-    public String warning(LocalizedTexts texts) {
+    public String formatWarning(LocalizedTexts texts) {
         return undatedCount == 0
                 ? null
                 : texts.format(hasDownloadTimes ? "times-unknown" : "times-of-files", undatedCount, submissionCount);

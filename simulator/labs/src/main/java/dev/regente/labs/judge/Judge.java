@@ -49,7 +49,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
      *
      * @param runs the number of passed runs
      * @param seed the seed of the first failed run
-     * @param reason why that run failed, in one line; null if all runs passed
+     * @param reason a one-line explanation of why that run failed, or null if all runs passed
      */
     public record Verdict(Lab.Test test, int runs, long seed, String reason) {
         public boolean passed() {
@@ -65,14 +65,14 @@ public record Judge(Lab lab, KernelFactory kernels) {
          * already names the line and a hint about the algorithm would mislead. Sending a message to oneself counts as a
          * mistake in the algorithm, so it keeps the hint.
          */
-        public String hint(LocalizedTexts texts) {
+        public String findHint(LocalizedTexts texts) {
             boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
             boolean stopped = reason.startsWith("kernel-threw ") || reason.contains(" did not return within ");
             return stopped && !toItself ? "" : test.hint().in(texts.portuguese());
         }
     }
 
-    /** Runs a test, until the first run that fails. */
+    /** Executes the runs of a test, and stops at the first run that fails. */
     public Verdict judge(Lab.Test test, long firstSeed) {
         long[] seeds = test.seeds(firstSeed);
         for (int run = 0; run < seeds.length; run++) {
@@ -81,7 +81,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
             try {
                 reason = variant.search() == null
                         ? run(variant, seeds[run], List.of()).reason()
-                        : search(variant, seeds[run]).reason();
+                        : runSearch(variant, seeds[run]).reason();
             } catch (UnfinishedRunException e) {
                 if (!e.isCpuLimitExceeded()) {
                     throw e;
@@ -95,16 +95,19 @@ public record Judge(Lab lab, KernelFactory kernels) {
         return new Verdict(test, seeds.length, 0, null);
     }
 
-    /** Repeats one run, and writes its trace and a page that shows it. */
+    /**
+     * Replays one run, and writes its trace and an HTML page that shows it. Returns the reason why the run failed, or
+     * null if it passed.
+     */
     public String replay(Lab.Test definition, long seed, Consumer<String> trace, Path page) throws IOException {
         Lab.Test test = definition.forSeed(seed);
         if (test.search() != null) {
             Files.deleteIfExists(page);
-            SearchOutcome searched = search(test, seed);
+            SearchOutcome searched = runSearch(test, seed);
             searched.search().showCounterexample(test.name().en(), trace, page);
             return searched.reason();
         }
-        try (ViewFiles files = new ViewFiles(scenario(test, seed), page, null)) {
+        try (ViewFiles files = new ViewFiles(createScenario(test, seed), page, null)) {
             List<Checker> watchers = new ArrayList<>(files.watchers());
             watchers.add(new Trace(trace));
             Run run = run(test, seed, watchers);
@@ -126,28 +129,28 @@ public record Judge(Lab lab, KernelFactory kernels) {
 
     private record SearchOutcome(SalesSearch search, String reason) {}
 
-    private SearchOutcome search(Lab.Test test, long seed) {
-        kernels.begin(lab, test, seed);
-        SalesSearch search = new SalesSearch(kernels, scenario(test, seed), test.search());
+    private SearchOutcome runSearch(Lab.Test test, long seed) {
+        kernels.beginRun(lab, test, seed);
+        SalesSearch search = new SalesSearch(kernels, createScenario(test, seed), test.search());
         String reason = search.run();
-        kernels.end();
+        kernels.endRun();
         return new SearchOutcome(search, reason);
     }
 
     private Run run(Lab.Test test, long seed, List<Checker> watchers) {
-        kernels.begin(lab, test, seed);
+        kernels.beginRun(lab, test, seed);
         StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
-        Scenario scenario = scenario(test, seed);
+        Scenario scenario = createScenario(test, seed);
         List<Checker> all = new ArrayList<>(watchers);
         all.add(new FollowedLeaderCheck(lab.follows(), scenario.cluster()));
         all.addAll(List.of(system.successorCheck, system.clients));
         ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
-        kernels.end();
+        kernels.endRun();
         String reason = findFailure(test, outcome, system.world);
         return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
     }
 
-    private Scenario scenario(Lab.Test test, long seed) {
+    private Scenario createScenario(Lab.Test test, long seed) {
         List<ScenarioSetting> settings = new ArrayList<>();
         test.settings().forEach(each -> settings.add(pickAlternative(each, seed)));
         settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
@@ -155,7 +158,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
         if (test.randomIds()) {
             settings.add(new ScenarioSetting(
                     "cluster.ids",
-                    randomIds(scenario.cluster().ids().size(), seed).toString()));
+                    generateRandomIds(scenario.cluster().ids().size(), seed).toString()));
             scenario = test.scenario(seed).scenario(settings);
         }
         return scenario.withSeed(seed);
@@ -170,7 +173,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
     }
 
     /** Returns distinct random ids in random order. */
-    private static List<Integer> randomIds(int count, long seed) {
+    private static List<Integer> generateRandomIds(int count, long seed) {
         Random random = new Random(seed);
         return Stream.generate(() -> 1 + random.nextInt(Math.max(HIGHEST_ID, 2 * count)))
                 .distinct()
@@ -178,7 +181,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
                 .toList();
     }
 
-    /** Returns why a run failed; null if it passed. */
+    /** Returns the reason why a run failed, or null if it passed. */
     private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
         if (!outcome.held()) {
             return outcome.firstFailure();
@@ -203,7 +206,8 @@ public record Judge(Lab lab, KernelFactory kernels) {
         if (test.messages() >= 0 && sent > test.messages()) {
             return "messages: " + sent + " were sent, but the limit is " + test.messages();
         }
-        // These labels mark the random draws of a timer with a range and of host.choose.
+        // The simulator records a random choice under these labels when a kernel starts a timer with a range or calls
+        // host.choose.
         if (test.draws()
                 && outcome.choices().recording().labels().stream()
                         .noneMatch(label -> label.matches("node/\\d+/(timer|" + LeaderView.PART + "/.*)"))) {
@@ -212,17 +216,17 @@ public record Judge(Lab lab, KernelFactory kernels) {
         return null;
     }
 
-    /** An election system with the student's kernels. */
+    /** The simulated system under test: an election in which every node runs the student's kernel. */
     private final class StudentSystem implements SystemUnderTest {
         private final SuccessorCheck successorCheck = new SuccessorCheck();
         private final SimulatedAlgorithm algorithm = new PaperAlgorithm(
                 "class:" + lab.kernel(),
                 lab.title().en(),
-                // This check applies only to kernels with terms; the others always report term 0.
+                // This check affects only kernels that use terms; other kernels always report term 0.
                 Map.of("one-leader-per-term", Set.of()),
                 false,
                 true,
-                setting -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(setting) : setting));
+                setting -> kernels.createKernel(lab.successorOnly() ? successorCheck.restrict(setting) : setting));
 
         private final SalesClients clients;
         private World world;
@@ -245,7 +249,7 @@ public record Judge(Lab lab, KernelFactory kernels) {
         public SystemRun open(Scenario scenario) {
             return new AlgorithmRun(algorithm, scenario, (simulation, view) -> {
                 world = simulation;
-                clients.schedule(simulation, view);
+                clients.scheduleRequests(simulation, view);
             });
         }
     }

@@ -10,17 +10,17 @@ import java.util.List;
 @FunctionalInterface
 public interface KernelFactory {
     /** Creates a kernel for a node with this setting. */
-    Kernel<?> kernel(Setting setting);
+    Kernel<?> createKernel(Setting setting);
 
-    /** Called when a run begins; discards the state of earlier runs. */
-    default void begin(Lab lab, Lab.Test test, long seed) {}
+    /** Called when a run begins, to discard the state of earlier runs. */
+    default void beginRun(Lab lab, Lab.Test test, long seed) {}
 
     /**
      * Called when a run has ended.
      *
      * @throws UnfinishedRunException if the kernels ran in a process that ended too early
      */
-    default void end() {}
+    default void endRun() {}
 
     /** Returns warnings for the student from the runs so far. They do not fail any test. */
     default List<String> warnings(LocalizedTexts texts) {

@@ -54,20 +54,20 @@ final class SalesSearch {
         this.cluster = scenario.cluster();
         this.search = search;
         this.sold = IntStream.rangeClosed(1, search.bounds().get(Bound.VALUES))
-                .mapToObj(Ledger::id)
+                .mapToObj(Ledger::formatSaleId)
                 .toList();
     }
 
-    /** Searches, and returns why the test failed; null if it passed. */
+    /** Runs the search. Returns the reason why the test failed, or null if it passed. */
     String run() {
         Bounds bounds = search.bounds().with(Bound.ASKS, -1);
         int timers = bounds.get(Bound.TIMERS);
         try {
             model = new KernelModel(
-                    new Nodes(), bounds.with(Bound.TIMERS, timers < 0 ? timers : timers + 1), Network.FIFO, 1);
+                    new StudentCluster(), bounds.with(Bound.TIMERS, timers < 0 ? timers : timers + 1), Network.FIFO, 1);
             Limits limits = new Limits(Integer.MAX_VALUE, search.states(), Long.MAX_VALUE, Long.MAX_VALUE, 1);
             SearchResult<SystemState> result =
-                    new BreadthFirst<>(model, limits, false, progress -> {}).run(List.of(afterElection()));
+                    new BreadthFirst<>(model, limits, false, progress -> {}).run(List.of(runFirstElection()));
             if (!result.findings().isEmpty()) {
                 found = result.findings().get(0);
                 return "after " + found.steps().size() + " steps of the search: "
@@ -76,14 +76,16 @@ final class SalesSearch {
                 // The verdict must not depend on the machine's memory.
                 throw new OutOfMemoryError("The state search of a lab test ran out of memory");
             }
-        } catch (StudentException
-                | IllegalArgumentException e) { // thrown by a constructor, save(), restore() or startup
+        } catch (StudentException | IllegalArgumentException e) {
+            // The student's kernel threw in its constructor, in save() or restore(), or during startup.
             return "the search was aborted: " + e.getMessage();
         }
         return recorded ? null : "no node records a sale in any state of the search";
     }
 
-    /** Prints the steps that {@link #run} has found, and writes a page that shows them. Does nothing if there are none. */
+    /**
+     * Prints the steps that {@link #run} has found, and writes a page that shows them. Does nothing if there are none.
+     */
     void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
         if (found != null) {
             found.words(model).forEach(trace);
@@ -92,8 +94,8 @@ final class SalesSearch {
     }
 
     /** The cluster of the student's kernels. Any node may receive any sale at any time, even repeatedly. */
-    private final class Nodes implements ExploredCluster {
-        private final StateChecks checks = new Checks();
+    private final class StudentCluster implements ExploredCluster {
+        private final StateChecks checks = new LedgerChecks();
 
         @Override
         public List<NodeId> nodes() {
@@ -102,7 +104,7 @@ final class SalesSearch {
 
         @Override
         public Kernel<?> kernel(NodeId node, boolean restarted) {
-            return kernels.kernel(new Setting(
+            return kernels.createKernel(new Setting(
                     node,
                     nodes(),
                     nodes().indexOf(node),
@@ -124,6 +126,7 @@ final class SalesSearch {
             return false;
         }
 
+        /** Returns the client requests that a node may receive next: one for each sale. */
         @Override
         public List<Asking> asks(Object application, int node, NodeState state) {
             return sold.stream()
@@ -133,9 +136,10 @@ final class SalesSearch {
     }
 
     /**
-     * Checks the rules of {@link Ledger} at each step. The ledger is the memory that the search keeps for these checks.
+     * Checks the rules of {@link Ledger} at each step. The search stores the ledger with each state, and passes it to
+     * these methods as {@code memory}.
      */
-    private final class Checks implements StateChecks {
+    private final class LedgerChecks implements StateChecks {
         @Override
         public Object begin() {
             return Ledger.EMPTY;
@@ -148,7 +152,8 @@ final class SalesSearch {
 
         @Override
         public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
-            Ledger ledger = step.kind() == Step.Kind.CRASH ? ((Ledger) memory).without(step.node()) : (Ledger) memory;
+            Ledger ledger =
+                    step.kind() == Step.Kind.CRASH ? ((Ledger) memory).withCrashedNode(step.node()) : (Ledger) memory;
             for (Notice notice : step.notices()) {
                 if (notice instanceof Sale.Recorded sale) {
                     recorded = true;
@@ -158,12 +163,13 @@ final class SalesSearch {
                                 Ledger.PROPERTY, "node " + step.node().number() + " " + wrong));
                         return ledger;
                     }
-                    ledger = ledger.with(step.node(), sale.id());
+                    ledger = ledger.withRecordedSale(step.node(), sale.id());
                 }
             }
             return ledger;
         }
 
+        /** Returns the sales that this node has stored durably. */
         @Override
         public Object fact(NodeState node, Kernel<?> kernel) {
             return sold.stream()
@@ -171,6 +177,7 @@ final class SalesSearch {
                     .toList();
         }
 
+        /** Checks that a majority of the nodes have stored each recorded sale. */
         @Override
         public List<BrokenProperty> judge(Object memory, List<Object> facts) {
             for (String sale : ((Ledger) memory).order()) {
@@ -189,7 +196,7 @@ final class SalesSearch {
     /**
      * Returns the state after the first node's timer has fired and all resulting messages and writes have completed.
      */
-    private SystemState afterElection() {
+    private SystemState runFirstElection() {
         SystemState state = model.initial().get(0);
         List<Step.Kind> kinds = List.of(Step.Kind.TIMER);
         for (int steps = 0; steps < MAX_ELECTION_STEPS; steps++) {

@@ -10,7 +10,7 @@ import java.util.List;
 public final class StudentException extends RuntimeException {
     private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
 
-    /** Creates the exception. The stack trace has the given line, or none. */
+    /** Creates the exception. The stack trace consists of the given frame, or is empty if none is given. */
     public StudentException(String text, StackTraceElement... line) {
         super(text);
 
@@ -26,7 +26,7 @@ public final class StudentException extends RuntimeException {
     public static StackTraceElement[] findStudentFrame(StackTraceElement... trace) {
         for (StackTraceElement frame : trace) {
             if (FRAMEWORK_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith)) {
-                // without the names of class loader and module
+                // The copy omits the names of the class loader and the module.
                 return new StackTraceElement[] {
                     new StackTraceElement(
                             frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber())

@@ -3,7 +3,7 @@ package dev.regente.labs.judge;
 /** Thrown when the process of a submission exits or is killed before it has replied, so that there is no result. */
 public final class UnfinishedRunException extends RuntimeException {
     /** The reason why a process exited. */
-    public enum End {
+    public enum Reason {
         /** One call of the student's code exceeded its CPU time limit. */
         CPU_LIMIT,
         /** The process was killed because it exceeded its wall-clock time limit. */
@@ -12,19 +12,19 @@ public final class UnfinishedRunException extends RuntimeException {
         OTHER
     }
 
-    private final End end;
+    private final Reason reason;
 
-    public UnfinishedRunException(String message, End end) {
+    public UnfinishedRunException(String message, Reason reason) {
         super(message);
-        this.end = end;
+        this.reason = reason;
     }
 
     /** Returns whether one call exceeded its CPU time limit. A retry would fail in the same way. */
     public boolean isCpuLimitExceeded() {
-        return end == End.CPU_LIMIT;
+        return reason == Reason.CPU_LIMIT;
     }
 
     public boolean isTimeout() {
-        return end == End.TIMEOUT;
+        return reason == Reason.TIMEOUT;
     }
 }

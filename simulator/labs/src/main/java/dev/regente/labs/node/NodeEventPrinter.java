@@ -40,21 +40,27 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     @Override
     public void published(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {
-            report(elected.token() == 0 ? "node-leads" : "node-leads-in", name(self), Long.toString(elected.token()));
+            report(
+                    elected.token() == 0 ? "node-leads" : "node-leads-in",
+                    formatId(self),
+                    Long.toString(elected.token()));
         } else if (notice instanceof ElectionNotice.LeaderChanged changed && !self.equals(changed.leader())) {
-            report(changed.leader() == null ? "node-no-leader" : "node-follows", name(self), name(changed.leader()));
+            report(
+                    changed.leader() == null ? "node-no-leader" : "node-follows",
+                    formatId(self),
+                    formatId(changed.leader()));
         } else if (notice instanceof ElectionNotice.Suspected suspected) {
-            report("node-suspects", name(self), name(suspected.peer()));
+            report("node-suspects", formatId(self), formatId(suspected.peer()));
         } else if (notice instanceof ElectionNotice.Trusted trusted) {
-            report("node-trusts", name(self), name(trusted.peer()));
+            report("node-trusts", formatId(self), formatId(trusted.peer()));
         } else if (notice instanceof Sale.Recorded sale) {
-            report("node-records", name(self), sale.id());
+            report("node-records", formatId(self), sale.id());
         } else if (notice instanceof SocketKernel.Connected link) {
-            report(link.up() ? "node-connected" : "node-disconnected", name(link.peer()));
+            report(link.up() ? "node-connected" : "node-disconnected", formatId(link.peer()));
         } else if (notice instanceof SocketKernel.MessageSeen passed) {
             reportMessage(passed);
         } else if (notice instanceof SocketKernel.KernelStarted) {
-            report("node-begins", name(self));
+            report("node-begins", formatId(self));
         } else if (notice instanceof SocketKernel.Failed failed) {
             stop(failed.reason());
         }
@@ -69,13 +75,13 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
                 message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
         if (!isLiveness && !MessageLabel.isRoutine(type)) {
             enqueue(
-                    name(passed.from()) + " -> " + name(passed.to()) + " "
+                    formatId(passed.from()) + " -> " + formatId(passed.to()) + " "
                             + MessageLabel.of(type, Trace.content(type, message)),
                     false);
         }
     }
 
-    private static String name(NodeId node) {
+    private static String formatId(NodeId node) {
         return node == null ? "" : Integer.toString(node.number());
     }
 
@@ -88,25 +94,26 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
         }
     }
 
+    /** Enqueues the localized message with the given key, with its placeholders filled in. */
     public void report(String sentence, Object... values) {
         enqueue(texts.format(sentence, values), false);
     }
 
     /** Enqueues the last line, which says why the node has failed. */
     public void stop(String reason) {
-        enqueue(texts.format("node-stops", name(self), texts.translate(reason)), true);
+        enqueue(texts.format("node-stops", formatId(self), texts.translate(reason)), true);
     }
 
     private void enqueue(String text, boolean last) {
         if (last || lines.size() < MAX_LINES) {
-            // the text may come from another machine
+            // The text may come from another machine, so control characters are replaced.
             String printable = TerminalText.replaceUnsafe(text, " ");
             lines.add(new Line(TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  " + printable, last));
         }
     }
 
-    /** Prints lines until the node fails. */
-    public void print(PrintWriter out) throws InterruptedException {
+    /** Prints the queued lines, and blocks until the node fails. */
+    public void printUntilStopped(PrintWriter out) throws InterruptedException {
         Line line;
         do {
             line = lines.take();

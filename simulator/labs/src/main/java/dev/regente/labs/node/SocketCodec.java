@@ -17,8 +17,8 @@ import java.util.function.Function;
 public record SocketCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
     public static final SocketCodec PYTHON = new SocketCodec(JsonMessage::new);
 
-    /** Returns the codec of a kernel in Java, which creates objects of these classes only. */
-    public static SocketCodec java(List<Class<?>> classes) {
+    /** Returns the codec for a Java kernel. When decoding, it instantiates only the given classes. */
+    public static SocketCodec forJava(List<Class<?>> classes) {
         RecordValues records = new RecordValues(classes);
         return new SocketCodec(value -> records.fromValue(value, Object.class));
     }

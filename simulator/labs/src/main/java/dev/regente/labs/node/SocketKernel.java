@@ -23,7 +23,7 @@ import java.util.TreeSet;
  * its stores are written to one journal.
  */
 public final class SocketKernel implements Kernel<Object> {
-    /** The only store of the node. */
+    /** The name of the node's only store, which holds the records of all stores that the student's kernel uses. */
     public static final String STORE = "records";
 
     private static final String WAIT = "$wait";
@@ -35,10 +35,10 @@ public final class SocketKernel implements Kernel<Object> {
     /** Published when a connection with a peer opens or closes. */
     record Connected(NodeId peer, boolean up) implements Notice {}
 
-    /** Published for each message that the student's kernel sends or receives, if they are shown. */
+    /** Published for each message that the student's kernel sends or receives, if {@code showsMessages} is set. */
     record MessageSeen(NodeId from, NodeId to, Object message) implements Notice {}
 
-    /** Published when the student's kernel has thrown an exception. It gets no more events. */
+    /** Published when the student's kernel has thrown an exception. That kernel receives no further events. */
     record Failed(String reason) implements Notice {}
 
     private final Kernel<Object> student;
@@ -53,10 +53,11 @@ public final class SocketKernel implements Kernel<Object> {
     /**
      * Creates the kernel of a node.
      *
-     * @param waitNanos after this time it starts without the missing peers; 0 to wait for all
-     * @param showsMessages whether it publishes {@link MessageSeen}
+     * @param waitNanos how long to wait for missing peers before starting the student's kernel, or 0 to wait until all
+     *     peers have connected
+     * @param showsMessages whether to publish {@link MessageSeen} for each message
      */
-    @SuppressWarnings("unchecked") // it gets only messages that its own codec has read
+    @SuppressWarnings("unchecked") // the kernel receives only messages that its own codec has decoded
     public SocketKernel(Kernel<?> student, Setting setting, long waitNanos, boolean showsMessages) {
         this.showsMessages = showsMessages;
         this.student = (Kernel<Object>) student;

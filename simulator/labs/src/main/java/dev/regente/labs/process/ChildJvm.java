@@ -47,7 +47,7 @@ public final class ChildJvm implements AutoCloseable {
                 CLASS_PATH,
                 main.getName()));
         try {
-            process = sandbox.builder(sandbox.command(command)).start();
+            process = sandbox.createProcessBuilder(sandbox.wrapCommand(command)).start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -84,7 +84,7 @@ public final class ChildJvm implements AutoCloseable {
             if (!timedOut && process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == CpuTimeWatchdog.EXCEEDED) {
                 return new UnfinishedRunException(
                         new String(process.getErrorStream().readNBytes(MAX_MESSAGE), StandardCharsets.UTF_8),
-                        UnfinishedRunException.End.CPU_LIMIT);
+                        UnfinishedRunException.Reason.CPU_LIMIT);
             }
         } catch (IOException e) {
             cause.addSuppressed(e);
@@ -93,14 +93,14 @@ public final class ChildJvm implements AutoCloseable {
         }
         return timedOut
                 ? new UnfinishedRunException(
-                        "the submission exceeded the time limit", UnfinishedRunException.End.TIMEOUT)
-                : unexpectedExit(cause);
+                        "the submission exceeded the time limit", UnfinishedRunException.Reason.TIMEOUT)
+                : createUnexpectedExitException(cause);
     }
 
     /** Returns the exception for a process that exited by itself or did not start. */
-    static UnfinishedRunException unexpectedExit(IOException cause) {
+    static UnfinishedRunException createUnexpectedExitException(IOException cause) {
         return new UnfinishedRunException(
-                "the submission's process exited unexpectedly: " + cause, UnfinishedRunException.End.OTHER);
+                "the submission's process exited unexpectedly: " + cause, UnfinishedRunException.Reason.OTHER);
     }
 
     @Override

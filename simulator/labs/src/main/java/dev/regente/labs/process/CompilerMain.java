@@ -32,7 +32,7 @@ final class CompilerMain {
                 sources.add(JavaSource.of(
                         wire.readString(), new String(wire.readBytes(), java.nio.charset.StandardCharsets.UTF_8)));
             }
-            limit.begin();
+            limit.beginStep();
             try {
                 Program program = Program.compile(sources, kernel, texts);
                 wire.writeBoolean(true);
@@ -40,7 +40,7 @@ final class CompilerMain {
             } catch (UnusableSubmissionException e) {
                 wire.writeBoolean(false).writeBoolean(e.needsReview()).writeString(e.getMessage());
             }
-            limit.end();
+            limit.endStep();
             wire.flush();
         }
     }

@@ -41,7 +41,8 @@ public final class CompilerProcess implements AutoCloseable {
             if (fresh || e.isCpuLimitExceeded()) {
                 throw e;
             }
-            return compile(sources, kernel, texts); // an earlier submission may have filled its memory
+            // An earlier submission may have used up the compiler's memory, so try again in a new JVM.
+            return compile(sources, kernel, texts);
         }
     }
 
@@ -64,8 +65,9 @@ public final class CompilerProcess implements AutoCloseable {
             boolean needsReview = wire.readBoolean();
             throw new UnusableSubmissionException(wire.readString(), needsReview);
         } catch (UncheckedIOException e) {
-            UnfinishedRunException failure =
-                    jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
+            UnfinishedRunException failure = jvm == null
+                    ? ChildJvm.createUnexpectedExitException(e.getCause())
+                    : jvm.diagnoseFailure(e.getCause());
             close();
             throw failure;
         }

@@ -22,7 +22,8 @@ final class CpuTimeWatchdog extends TimerTask {
     private final Thread worker = Thread.currentThread();
     private final PrintStream report;
     private final long maxSeconds;
-    private volatile long step; // odd while a step is running
+    // Incremented at the start and at the end of each step, so the value is odd while a step is running.
+    private volatile long step;
     private long seen;
     private long usedBefore;
 
@@ -34,7 +35,7 @@ final class CpuTimeWatchdog extends TimerTask {
     /**
      * Starts a watchdog for the current thread.
      *
-     * @param report receives a one-line explanation before the JVM halts
+     * @param report the stream that receives a one-line explanation before the JVM halts
      */
     static CpuTimeWatchdog start(PrintStream report, long maxSeconds) {
         CpuTimeWatchdog limit = new CpuTimeWatchdog(report, maxSeconds);
@@ -43,12 +44,12 @@ final class CpuTimeWatchdog extends TimerTask {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // only the watched thread writes it
-    void begin() {
+    void beginStep() {
         step++;
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate")
-    void end() {
+    void endStep() {
         step++;
     }
 

@@ -26,9 +26,9 @@ import java.util.function.Supplier;
 /**
  * The main class of the child JVM that runs a student's kernels and reports their effects to the grader.
  *
- * <p>For a hidden test or a search, the grader simulates and sends one event at a time, so this JVM never sees the
- * scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader replays and
- * checks. That saves a round trip per event.
+ * <p>For a hidden test or a state search, the grader runs the simulation and sends one event at a time, so this JVM
+ * never sees the scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader
+ * replays and checks. That saves a round trip per event.
  */
 final class KernelMain {
     private static final long MAX_HANDLER_SECONDS = 5;
@@ -57,8 +57,8 @@ final class KernelMain {
             Opcode request = Opcode.read(wire);
             switch (request) {
                 case LOAD -> factory = wire.readProgram().createLocalFactory();
-                case BEGIN -> clear(wire.readBoolean());
-                case CREATE -> runIgnoringFailure(() -> create(wire.readRecord(Setting.class)));
+                case BEGIN -> resetRun(wire.readBoolean());
+                case CREATE -> runIgnoringFailure(() -> createKernel(wire.readRecord(Setting.class)));
                 case EVENT -> {
                     ReportedKernel kernel = kernels.get(wire.readInt());
                     long now = wire.readLong();
@@ -83,32 +83,32 @@ final class KernelMain {
         try {
             step.run();
         } catch (StudentException e) {
-            // already reported to the grader
+            // The exception has already been reported to the grader.
         }
     }
 
-    private void clear(boolean search) {
+    private void resetRun(boolean search) {
         kernels.clear();
         messages = new SentMessages(search);
     }
 
     private void simulateLocally() {
-        clear(false);
+        resetRun(false);
         Lab lab = wire.readRecord(Lab.class);
         long seed = wire.readLong();
         try {
-            new Judge(lab, this::create).simulate(lab.tests().get(0), seed);
-        } catch (RuntimeException
-                | OutOfMemoryError e) { // most likely, the run sent more messages than fit in this JVM
-            clear(false);
+            new Judge(lab, this::createKernel).simulate(lab.tests().get(0), seed);
+        } catch (RuntimeException | OutOfMemoryError e) {
+            // The most likely cause is that the run sent more messages than fit in this JVM's heap.
+            resetRun(false);
             reportException(StudentException.of(e));
         }
         Opcode.END.write(wire);
     }
 
-    private Kernel<Object> create(Setting setting) {
+    private Kernel<Object> createKernel(Setting setting) {
         return runAndReport(() -> {
-            ReportedKernel kernel = new ReportedKernel(kernels.size(), (StudentKernel) factory.kernel(setting));
+            ReportedKernel kernel = new ReportedKernel(kernels.size(), (StudentKernel) factory.createKernel(setting));
             kernels.add(kernel);
             return kernel;
         });
@@ -118,7 +118,7 @@ final class KernelMain {
      * Runs a step of the student's code under the CPU time limit, and tells the grader whether it returned or threw.
      */
     private <T> T runAndReport(Supplier<T> step) {
-        limit.begin();
+        limit.beginStep();
         T result;
         try {
             result = step.get();
@@ -126,7 +126,7 @@ final class KernelMain {
             reportException(e);
             throw e;
         } finally {
-            limit.end();
+            limit.endStep();
         }
         Opcode.DONE.write(wire);
         return result;

@@ -53,7 +53,8 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /**
-     * Performs an exchange with the child JVM. After that JVM has exited, every exchange throws, which aborts the run.
+     * Runs code that communicates with the child JVM. Once that JVM has exited, every call throws {@link
+     * UnfinishedRunException}, which aborts the run.
      */
     private <T> T exchange(Supplier<T> exchange) {
         if (failure != null) {
@@ -62,14 +63,16 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         try {
             return exchange.get();
         } catch (UncheckedIOException e) {
-            failure = jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
+            failure = jvm == null
+                    ? ChildJvm.createUnexpectedExitException(e.getCause())
+                    : jvm.diagnoseFailure(e.getCause());
             close();
             throw failure;
         }
     }
 
     @Override
-    public void begin(Lab lab, Lab.Test test, long seed) {
+    public void beginRun(Lab lab, Lab.Test test, long seed) {
         failure = null;
         kernels = 0;
         sent = 0;
@@ -97,16 +100,16 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
 
     /** Discards whatever the child JVM still reports after the run has ended, such as effects that follow an error. */
     @Override
-    public void end() {
+    public void endRun() {
         exchange(() -> {
             while (childSimulates && !ended) {
-                skip(Opcode.read(wire));
+                skipMessage(Opcode.read(wire));
             }
             return null;
         });
     }
 
-    private void skip(Opcode op) {
+    private void skipMessage(Opcode op) {
         switch (op) {
             case END -> ended = true;
             case CALL -> {
@@ -116,7 +119,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
             case STATE -> wire.readValue();
             case DONE -> {}
             case THREW -> readException();
-            default -> apply(op, null);
+            default -> readAndApplyEffect(op, null);
         }
     }
 
@@ -124,7 +127,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
      * Reads and applies the effects of one step. Effects after an error are discarded. Returns the saved state, if the
      * step reported one.
      */
-    private Value applyEffects(Host<Sent> host) {
+    private Value applyEffects(Host<MessageHandle> host) {
         RuntimeException error = null;
         Value state = null;
         while (true) {
@@ -140,11 +143,12 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                 case STATE -> state = wire.readValue();
                 default -> {
                     try {
-                        apply(op, error == null ? host : null);
-                    } catch (IllegalArgumentException | IllegalStateException e) { // such as a message to itself
+                        readAndApplyEffect(op, error == null ? host : null);
+                    } catch (IllegalArgumentException | IllegalStateException e) {
+                        // The simulator rejected the effect, for example a message that a node sends to itself.
                         error = StudentException.of(e);
                         if (!childSimulates && (op == Opcode.PERSIST || op == Opcode.CHOOSE)) {
-                            answer(0);
+                            sendAnswer(0);
                         }
                     }
                 }
@@ -162,12 +166,12 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /** Reads an effect and applies it, unless the host is null. */
-    private void apply(Opcode op, Host<Sent> host) {
+    private void readAndApplyEffect(Opcode op, Host<MessageHandle> host) {
         switch (op) {
             case SEND -> {
                 int to = wire.readInt();
                 sent++;
-                Sent message = new Sent(
+                MessageHandle message = new MessageHandle(
                         wire.readInt(), wire.readString(), wire.readEnum(CountedMessage.Purpose.class), wire.readInt());
                 if (host != null) {
                     if (sent > MAX_SENT) {
@@ -194,12 +198,12 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
             case PERSIST -> {
                 String store = wire.readString();
                 Value record = wire.readValue();
-                answer(host == null ? 0 : host.persist(store, record));
+                sendAnswer(host == null ? 0 : host.persist(store, record));
             }
             case CHOOSE -> {
                 String label = wire.readString();
                 int n = wire.readInt();
-                answer(host == null ? 0 : host.choose(label, n));
+                sendAnswer(host == null ? 0 : host.choose(label, n));
             }
             case PUBLISH -> {
                 var notice = NoticeCodec.read(wire);
@@ -217,14 +221,18 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    private void answer(long answer) {
+    /**
+     * Sends the result of {@code persist} or {@code choose} to the child JVM, unless that JVM simulates the run and
+     * computes the result itself.
+     */
+    private void sendAnswer(long answer) {
         if (!childSimulates) {
             Opcode.ANSWER.write(wire).writeLong(answer).flush();
         }
     }
 
     @Override
-    public Kernel<?> kernel(Setting setting) {
+    public Kernel<?> createKernel(Setting setting) {
         return exchange(() -> {
             if (!childSimulates) {
                 Opcode.CREATE.write(wire).writeRecord(setting).flush();
@@ -243,7 +251,8 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /** A handle for a message. The message itself stays in the student's JVM. */
-    private record Sent(int number, String type, CountedMessage.Purpose purpose, int ids) implements CountedMessage {
+    private record MessageHandle(int number, String type, CountedMessage.Purpose purpose, int ids)
+            implements CountedMessage {
         @Override
         public String toString() {
             return type;
@@ -251,7 +260,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /** A proxy for a kernel in the student's JVM. */
-    private final class KernelProxy implements Kernel<Sent> {
+    private final class KernelProxy implements Kernel<MessageHandle> {
         private final int number;
 
         KernelProxy(int number) {
@@ -259,13 +268,13 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
         }
 
         @Override
-        public void on(Event<Sent> event, Host<Sent> host) {
+        public void on(Event<MessageHandle> event, Host<MessageHandle> host) {
             exchange(() -> {
                 if (childSimulates) {
                     expectCall(host.now());
                 } else {
                     Opcode.EVENT.write(wire).writeLong(number).writeLong(host.now());
-                    write(event);
+                    writeEvent(event);
                     wire.flush();
                 }
                 return applyEffects(host);
@@ -288,29 +297,29 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
             }
         }
 
-        private void write(Event<Sent> event) {
-            if (event instanceof Event.Started<Sent> started) {
+        private void writeEvent(Event<MessageHandle> event) {
+            if (event instanceof Event.Started<MessageHandle> started) {
                 Map<String, List<Value>> stores = started.restored().stores();
                 wire.writeString("started").writeLong(stores.size());
                 for (Map.Entry<String, List<Value>> store : stores.entrySet()) {
                     wire.writeString(store.getKey()).writeValue(new Value.Seq(new ArrayList<>(store.getValue())));
                 }
                 wire.writeLong(started.identity());
-            } else if (event instanceof Event.Received<Sent> received) {
+            } else if (event instanceof Event.Received<MessageHandle> received) {
                 wire.writeString("received")
                         .writeLong(received.from().number())
                         .writeLong(received.message().number());
-            } else if (event instanceof Event.TimerFired<Sent> fired) {
+            } else if (event instanceof Event.TimerFired<MessageHandle> fired) {
                 wire.writeString("timer").writeString(fired.timer());
-            } else if (event instanceof Event.Durable<Sent> durable) {
+            } else if (event instanceof Event.Durable<MessageHandle> durable) {
                 wire.writeString("durable").writeLong(durable.ticket());
-            } else if (event instanceof Event.PersistFailed<Sent> failed) {
+            } else if (event instanceof Event.PersistFailed<MessageHandle> failed) {
                 wire.writeString("failed").writeLong(failed.ticket()).writeString(failed.reason());
-            } else if (event instanceof Event.LinkUp<Sent> up) {
+            } else if (event instanceof Event.LinkUp<MessageHandle> up) {
                 wire.writeString("up").writeLong(up.peer().number());
-            } else if (event instanceof Event.LinkDown<Sent> down) {
+            } else if (event instanceof Event.LinkDown<MessageHandle> down) {
                 wire.writeString("down").writeLong(down.peer().number());
-            } else if (event instanceof Event.Asked<Sent> asked && asked.ask() instanceof Sale sale) {
+            } else if (event instanceof Event.Asked<MessageHandle> asked && asked.ask() instanceof Sale sale) {
                 wire.writeString("sale").writeString(sale.id());
             } else {
                 throw new IllegalArgumentException(

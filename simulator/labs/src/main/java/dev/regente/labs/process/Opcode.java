@@ -1,8 +1,8 @@
 package dev.regente.labs.process;
 
-/** The type of a message between the grader and a submission's JVM. Each message starts with it. */
+/** The type of a message between the grader and a submission's JVM. Each message starts with its opcode. */
 enum Opcode {
-    // from the grader
+    // Sent by the grader.
     LOAD,
     BEGIN,
     SIMULATE,
@@ -11,7 +11,7 @@ enum Opcode {
     SAVE,
     RESTORE,
     ANSWER,
-    // from the submission
+    // Sent by the submission's JVM.
     CALL,
     SEND,
     START_TIMER,

@@ -32,8 +32,8 @@ import java.util.stream.Stream;
 public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private final Launch launch;
     /**
-     * Whether a submission is being graded. If so, a process that exits leaves it ungraded; otherwise only the run
-     * fails.
+     * Whether a submission is being graded. During grading, a process that exits leaves the submission ungraded;
+     * otherwise only the current run fails.
      */
     private final boolean grading;
 
@@ -48,7 +48,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     }
 
     /** Creates a factory without a sandbox, for students who test their own code. */
-    public static PythonKernelFactory local(PythonProgram student) {
+    public static PythonKernelFactory createLocal(PythonProgram student) {
         Launch launch = Python.find().launch(student.files(), student.kernel(), true, command -> {
             ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
@@ -61,7 +61,7 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
      * Creates a factory that runs a submission in the sandbox, where it can see the system's programs and the
      * interpreter, but not Regente.
      */
-    public static PythonKernelFactory sandboxed(PythonProgram student, Python found, Sandbox sandbox)
+    public static PythonKernelFactory createSandboxed(PythonProgram student, Python found, Sandbox sandbox)
             throws IOException {
         // Resolve the links of a virtual environment, and expose only the libraries of a prefix such as ~/.local.
         Python python =
@@ -71,35 +71,37 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
                 .map(python.prefix()::resolve)
                 .filter(Files::exists)
                 .forEach(visible::add);
-        Function<List<String>, ProcessBuilder> builder = command ->
-                sandbox.builder(sandbox.command(command, visible)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        Function<List<String>, ProcessBuilder> builder =
+                command -> sandbox.createProcessBuilder(sandbox.wrapCommand(command, visible))
+                        .redirectError(ProcessBuilder.Redirect.DISCARD);
         return new PythonKernelFactory(python.launch(student.files(), student.kernel(), true, builder), true);
     }
 
     /**
-     * Starts the process, which loads the files.
+     * Starts the Python process, which loads the student's files.
      *
-     * @throws UnusableSubmissionException after a syntax error, or another error outside of the class's methods
-     * @throws UnfinishedRunException if a submission's process ends without such a reason
+     * @throws UnusableSubmissionException if the files have a syntax error, or raise another error outside the class's
+     *     methods
+     * @throws UnfinishedRunException if the process of a graded submission exits without reporting such an error
      */
     public void load(LocalizedTexts texts) throws UnusableSubmissionException {
         try {
             program.start();
         } catch (KernelFailure e) {
             if (grading && e.isEnd()) {
-                throw unfinished(e.getMessage());
+                throw createUnfinishedException(e.getMessage());
             }
             throw new UnusableSubmissionException(texts.format("not-loaded", texts.translate(e.getMessage())));
         }
     }
 
     @Override
-    public Kernel<?> kernel(Setting setting) {
+    public Kernel<?> createKernel(Setting setting) {
         return new PythonKernel(program.kernel(setting));
     }
 
     @Override
-    public void begin(Lab lab, Lab.Test test, long seed) {
+    public void beginRun(Lab lab, Lab.Test test, long seed) {
         if (running
                 && !timedOut) { // The previous run was abandoned, and its thread may still be waiting for the process.
             program.close();
@@ -109,10 +111,10 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     }
 
     @Override
-    public void end() {
+    public void endRun() {
         running = false;
         if (grading && program.ended() != null) {
-            throw unfinished(program.ended());
+            throw createUnfinishedException(program.ended());
         }
     }
 
@@ -123,11 +125,11 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
                 .toList();
     }
 
-    private UnfinishedRunException unfinished(String reason) {
+    private UnfinishedRunException createUnfinishedException(String reason) {
         return timedOut
                 ? new UnfinishedRunException(
-                        "the submission exceeded the time limit", UnfinishedRunException.End.TIMEOUT)
-                : new UnfinishedRunException(reason, UnfinishedRunException.End.OTHER);
+                        "the submission exceeded the time limit", UnfinishedRunException.Reason.TIMEOUT)
+                : new UnfinishedRunException(reason, UnfinishedRunException.Reason.OTHER);
     }
 
     /** Kills the process of a submission that hangs. Called by another thread. */

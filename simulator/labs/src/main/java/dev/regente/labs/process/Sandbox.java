@@ -31,7 +31,7 @@ public final class Sandbox implements AutoCloseable {
     private final Path directory;
     private final List<String> prefix;
 
-    /** Why Linux has refused the sandbox; null if it has not. */
+    /** The error with which Linux refused to start the sandbox, or null if there was none. */
     private String startError;
 
     private Sandbox(Path directory, List<String> prefix) {
@@ -42,7 +42,7 @@ public final class Sandbox implements AutoCloseable {
     /** Creates a sandbox, or one that does not {@linkplain #isolates isolate} if this system cannot provide it. */
     public static Sandbox create() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
-        Sandbox sandbox = new Sandbox(directory, prefix(directory));
+        Sandbox sandbox = new Sandbox(directory, prepareCommandPrefix(directory));
         String failure = File.separatorChar == '/' ? sandbox.probe() : "";
         if (failure == null) {
             return sandbox;
@@ -61,7 +61,7 @@ public final class Sandbox implements AutoCloseable {
      * Creates a sandbox that runs programs as the user {@code nobody}, for root in a container without namespaces. The
      * programs keep network access.
      */
-    public static Sandbox asNobody() throws IOException {
+    public static Sandbox createAsNobody() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Files.createDirectory(directory.resolve("empty"));
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -75,7 +75,7 @@ public final class Sandbox implements AutoCloseable {
     }
 
     /** Wraps a command so that it runs in the sandbox. */
-    public List<String> command(List<String> command) {
+    public List<String> wrapCommand(List<String> command) {
         List<String> all = new ArrayList<>(prefix);
         all.addAll(command);
         return all;
@@ -85,29 +85,33 @@ public final class Sandbox implements AutoCloseable {
      * Wraps a command so that it runs in a sandbox that exposes the system's programs and the given paths, but not Java
      * and Regente.
      */
-    public List<String> command(List<String> command, List<Path> visible) {
+    public List<String> wrapCommand(List<String> command, List<Path> visible) {
         int root = prefix.indexOf(directory.resolve("root").toString());
         if (root < 0) {
-            return command(command);
+            return wrapCommand(command);
         }
-        Set<String> paths = systemPaths();
-        visible.forEach(path -> add(path, paths));
+        Set<String> paths = findSystemPaths();
+        visible.forEach(path -> addUnlessCovered(path, paths));
         return Stream.of(prefix.subList(0, root + 1), paths, List.of("--"), command)
                 .flatMap(Collection::stream)
                 .toList();
     }
 
-    /** Prepares a process for a result of {@link #command}, in an empty directory and without the user's environment. */
-    ProcessBuilder builder(List<String> command) {
+    /**
+     * Creates a process builder for a command that {@link #wrapCommand} has returned. The process starts in an empty
+     * directory and without the user's environment variables.
+     */
+    ProcessBuilder createProcessBuilder(List<String> command) {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(directory.resolve("empty").toFile());
-        // removes all variables but SystemRoot, which Windows needs to start any program
+        // Remove all variables except SystemRoot, which Windows needs to start any program.
         builder.environment().keySet().removeIf(name -> !name.equalsIgnoreCase("SystemRoot"));
-        builder.environment().put("LC_ALL", "C.UTF-8"); // else Java opens no file with an accent in its path
+        // Without this locale, Java cannot open files whose paths contain accented letters.
+        builder.environment().put("LC_ALL", "C.UTF-8");
         return builder;
     }
 
-    private static List<String> prefix(Path directory) throws IOException {
+    private static List<String> prepareCommandPrefix(Path directory) throws IOException {
         Files.createDirectory(directory.resolve("empty"));
         if (File.separatorChar != '/') {
             return List.of();
@@ -128,41 +132,43 @@ public final class Sandbox implements AutoCloseable {
                 "sh",
                 script.toString(),
                 Files.createDirectory(directory.resolve("root")).toString()));
-        prefix.addAll(defaultVisiblePaths());
+        prefix.addAll(findDefaultVisiblePaths());
         prefix.add("--");
         return prefix;
     }
 
     /** Returns the paths that the sandbox exposes by default: the system's programs, this JDK and the class path. */
-    private static Set<String> defaultVisiblePaths() throws IOException {
-        Set<String> paths = systemPaths();
+    private static Set<String> findDefaultVisiblePaths() throws IOException {
+        Set<String> paths = findSystemPaths();
         Path java = Path.of(System.getProperty("java.home"));
-        add(java, paths);
+        addUnlessCovered(java, paths);
         try (Stream<Path> files = Files.walk(java, 4)) {
             for (Path link : files.filter(Files::isSymbolicLink).toList()) {
                 if (Files.exists(link)) {
-                    add(link.toRealPath(), paths); // Debian keeps the settings of Java in /etc
+                    // Debian keeps Java's configuration in /etc, and links to it from the JDK.
+                    addUnlessCovered(link.toRealPath(), paths);
                 }
             }
         }
         for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
             Path path = Path.of(entry);
             if (Files.isDirectory(path)) {
-                add(path, paths);
+                addUnlessCovered(path, paths);
             } else if (Files.exists(path)) {
-                add(path.getParent(), paths);
+                addUnlessCovered(path.getParent(), paths);
             }
         }
         return paths;
     }
 
-    private static Set<String> systemPaths() {
+    private static Set<String> findSystemPaths() {
         Set<String> paths = new LinkedHashSet<>();
         SYSTEM.stream().filter(path -> Files.exists(Path.of(path))).forEach(paths::add);
         return paths;
     }
 
-    private static void add(Path path, Set<String> paths) {
+    /** Adds a path to the set, unless the set already contains that path or one of its ancestors. */
+    private static void addUnlessCovered(Path path, Set<String> paths) {
         for (Path above = path; above != null; above = above.getParent()) {
             if (paths.contains(above.toString())) {
                 return;
@@ -174,7 +180,7 @@ public final class Sandbox implements AutoCloseable {
     /** Tries to start a program in the sandbox. Returns the error, or null on success. */
     private String probe() {
         try {
-            Process process = new ProcessBuilder(command(List.of("true")))
+            Process process = new ProcessBuilder(wrapCommand(List.of("true")))
                     .redirectErrorStream(true)
                     .redirectOutput(directory.resolve("probe").toFile())
                     .start();
@@ -185,7 +191,8 @@ public final class Sandbox implements AutoCloseable {
             }
             process.destroyForcibly();
         } catch (IOException e) {
-            return e.getMessage(); // there is no program "unshare"
+            // The program "unshare" is not installed.
+            return e.getMessage();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

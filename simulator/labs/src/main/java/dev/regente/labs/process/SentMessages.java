@@ -22,7 +22,7 @@ final class SentMessages {
         this.search = search;
     }
 
-    /** Keeps a message, and returns its number. */
+    /** Stores a message, and returns its number. */
     int add(Object message) {
         Integer known = search ? numbers.putIfAbsent(StableHash.of(message), messages.size()) : null;
         if (known != null) {

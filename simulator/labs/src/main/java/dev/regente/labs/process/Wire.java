@@ -92,7 +92,7 @@ final class Wire {
         return new UncheckedIOException(new IOException(why));
     }
 
-    /** Sends what was written. */
+    /** Sends the buffered bytes to the other JVM. */
     void flush() {
         try {
             out.write(written, 0, size);
@@ -217,8 +217,8 @@ final class Wire {
     }
 
     /**
-     * Writes a setting or a lab. Only the grader sends records, so it never instantiates a record from data that a
-     * submission controls.
+     * Writes a setting or a lab. Only the grader sends records, so the grader never instantiates a record from data
+     * that a submission controls.
      */
     Wire writeRecord(Record record) {
         return writeValue(RecordValues.toValue(record));

@@ -57,11 +57,11 @@ public final class ClassCompiler {
         }
     }
 
-    /** Keeps the compiled classes. */
-    private static final class Classes extends ForwardingJavaFileManager<JavaFileManager> {
+    /** A file manager that keeps the compiled classes in memory. */
+    private static final class InMemoryFileManager extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, byte[]> compiled = new TreeMap<>();
 
-        Classes(JavaFileManager manager) {
+        InMemoryFileManager(JavaFileManager manager) {
             super(manager);
         }
 
@@ -97,7 +97,7 @@ public final class ClassCompiler {
         List<JavaFileObject> files = new ArrayList<>();
         List<String> errors = new ArrayList<>();
         try (JavaFileManager manager = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8);
-                Classes classes = new Classes(manager)) {
+                InMemoryFileManager classes = new InMemoryFileManager(manager)) {
             for (JavaSource source : sources) {
                 files.add(new Source(source, files.size()));
             }
@@ -106,10 +106,10 @@ public final class ClassCompiler {
                             classes,
                             found -> {
                                 if (found.getKind() == Diagnostic.Kind.ERROR && errors.size() < MAX_ERRORS) {
-                                    errors.add(describe(found, texts));
+                                    errors.add(formatDiagnostic(found, texts));
                                 }
                             },
-                            List.of("-proc:none", "-nowarn", "-g", "-implicit:none", "-cp", classPath()),
+                            List.of("-proc:none", "-nowarn", "-g", "-implicit:none", "-cp", buildClassPath()),
                             null,
                             files)
                     .call();
@@ -120,18 +120,19 @@ public final class ClassCompiler {
         } catch (URISyntaxException e) {
             throw new UnusableSubmissionException(
                     texts.format("not-compiled") + "\n" + PlainText.truncate(e.getInput()));
-        } catch (RuntimeException | StackOverflowError e) { // the code is nested too deeply for the compiler
+        } catch (RuntimeException | StackOverflowError e) {
+            // The code is nested too deeply for the compiler.
             throw new UnusableSubmissionException(
                     texts.format("not-compiled") + "\n" + PlainText.truncate(String.valueOf(e)));
         }
     }
 
-    private static String describe(Diagnostic<? extends JavaFileObject> found, LocalizedTexts texts) {
+    private static String formatDiagnostic(Diagnostic<? extends JavaFileObject> found, LocalizedTexts texts) {
         String file = found.getSource() instanceof Source source ? source.source.fileName() + ":" : "";
         return PlainText.truncate(file + found.getLineNumber() + ": " + found.getMessage(texts.locale()));
     }
 
-    private static String classPath() {
+    private static String buildClassPath() {
         return Resources.location(Kernel.class) + File.pathSeparator + Resources.location(Setting.class);
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Interns the node ids and strings that are passed to a student's class. A solution that compares them with {@code ==}
- * then behaves the same whether the simulator runs in this JVM or, as in a hidden test, in the grader's.
+ * then behaves the same whether the simulator runs in this JVM or, as in a hidden test, in the grader's JVM.
  */
 final class Interner {
     private final Map<NodeId, NodeId> ids = new ConcurrentHashMap<>(); // looked up, never iterated

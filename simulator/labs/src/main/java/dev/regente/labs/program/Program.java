@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
  * A student's Java class that has been compiled and checked for forbidden APIs. None of its code has run yet.
  *
  * @param className the fully qualified name of the class
- * @param classes the byte code of this class and of those that it uses, by name
+ * @param classes the byte code of this class and of the student's other classes that it uses, by name
  * @param warnings remarks that do not affect the points, such as the lines that print to the console
  */
 public record Program(String className, Map<String, byte[]> classes, List<String> warnings) {
@@ -70,18 +70,21 @@ public record Program(String className, Map<String, byte[]> classes, List<String
         String packageName = sources.get(0).packageName();
         String className = packageName.isEmpty() ? kernel : packageName + "." + kernel;
         Program program = new Program(className, ClassCompiler.compile(sources, texts), new ArrayList<>());
-        program.inspect(texts);
+        program.verifyKernelClass(texts);
         return program;
     }
 
-    /** Loads the class without running any of it, and looks for what a kernel must not use. */
-    private void inspect(LocalizedTexts texts) throws UnusableSubmissionException {
+    /**
+     * Loads the class without running any of its code, and checks that it is a kernel and uses no forbidden API. Adds a
+     * warning for each line that prints.
+     */
+    private void verifyKernelClass(LocalizedTexts texts) throws UnusableSubmissionException {
         try {
             Class<?> type = Class.forName(className, false, new Loader(classes));
             if (!Kernel.class.isAssignableFrom(type)) {
                 throw new UnusableSubmissionException(texts.format("no-kernel", type.getSimpleName()));
             }
-            Class<?> usable = constructor(type).getDeclaringClass();
+            Class<?> usable = findConstructor(type).getDeclaringClass();
             List<String> findings = new ArrayList<>();
             for (KernelLint.Finding finding : KernelLint.of(usable)) {
                 if (!PRINTS.matcher(finding.toString()).matches()) {
@@ -102,7 +105,7 @@ public record Program(String className, Map<String, byte[]> classes, List<String
     }
 
     /** Returns the constructor that takes a {@link Setting}. Neither the constructor nor the class has to be public. */
-    private static Constructor<?> constructor(Class<?> type) throws NoSuchMethodException {
+    private static Constructor<?> findConstructor(Class<?> type) throws NoSuchMethodException {
         Constructor<?> constructor = type.getDeclaredConstructor(Setting.class);
         constructor.setAccessible(true);
         return constructor;
@@ -131,7 +134,7 @@ public record Program(String className, Map<String, byte[]> classes, List<String
     public KernelFactory createLocalFactory(List<Class<?>> loaded) {
         try {
             Constructor<?> constructor =
-                    constructor(Class.forName(className, true, loaded.get(0).getClassLoader()));
+                    findConstructor(Class.forName(className, true, loaded.get(0).getClassLoader()));
             Interner interner = new Interner();
             return setting -> StudentKernel.create(constructor, setting, interner);
         } catch (ReflectiveOperationException e) {

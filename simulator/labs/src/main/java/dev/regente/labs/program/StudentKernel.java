@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /**
  * Wraps a student's kernel to capture what it prints, and to rethrow its exceptions as {@link StudentException}.
  *
- * @param kernel the object of the student's class
+ * @param kernel the instance of the student's class
  */
 public record StudentKernel(Interner interner, Kernel<Object> kernel) implements Kernel<Object> {
 

@@ -29,26 +29,26 @@ public final class UnsavedStateDetector implements KernelFactory {
         this.kernels = kernels;
     }
 
-    /** Returns a warning that names the fields; empty if all state is saved. */
+    /** Returns a warning that names the unsaved fields, or an empty list if the kernel saves all of its state. */
     @Override
     public List<String> warnings(LocalizedTexts texts) {
         return fields.isEmpty() ? List.of() : List.of(texts.format("unsaved", String.join(", ", fields)));
     }
 
     @Override
-    public void begin(Lab lab, Lab.Test test, long seed) {
+    public void beginRun(Lab lab, Lab.Test test, long seed) {
         checked = 0;
-        kernels.begin(lab, test, seed);
+        kernels.beginRun(lab, test, seed);
     }
 
     @Override
-    public void end() {
-        kernels.end();
+    public void endRun() {
+        kernels.endRun();
     }
 
     @Override
-    public Kernel<?> kernel(Setting setting) {
-        Kernel<?> made = kernels.kernel(setting);
+    public Kernel<?> createKernel(Setting setting) {
+        Kernel<?> made = kernels.createKernel(setting);
         if (!(made instanceof StudentKernel student)) {
             return made;
         }
@@ -57,7 +57,7 @@ public final class UnsavedStateDetector implements KernelFactory {
             public void on(Event<Object> event, Host<Object> host) {
                 student.on(event, host);
                 if (++checked <= CHECKED_EVENTS) {
-                    check(student, setting);
+                    collectUnsavedFields(student, setting);
                 }
             }
 
@@ -73,9 +73,9 @@ public final class UnsavedStateDetector implements KernelFactory {
         };
     }
 
-    private void check(StudentKernel student, Setting setting) {
+    private void collectUnsavedFields(StudentKernel student, Setting setting) {
         try {
-            fields.addAll(UnsavedFields.of(student.kernel(), ((StudentKernel) kernels.kernel(setting)).kernel()));
+            fields.addAll(UnsavedFields.of(student.kernel(), ((StudentKernel) kernels.createKernel(setting)).kernel()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             fields.add("(" + e.getClass().getSimpleName() + ")");
         }

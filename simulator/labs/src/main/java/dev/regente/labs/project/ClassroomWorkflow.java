@@ -50,12 +50,12 @@ public final class ClassroomWorkflow {
     private ClassroomWorkflow() {}
 
     /**
-     * Returns the workflow.
+     * Returns the workflow as YAML text.
      *
-     * @param archive the address of Regente's {@code tar.gz}
+     * @param archive the URL from which the workflow downloads Regente's {@code tar.gz}
      * @param tests the tests that are not hidden, in order
      */
-    public static String of(String archive, List<Lab.Test> tests, boolean portuguese) {
+    public static String render(String archive, List<Lab.Test> tests, boolean portuguese) {
         StringBuilder workflow = new StringBuilder(START.formatted(archive));
         StringBuilder results = new StringBuilder();
         StringJoiner runners = new StringJoiner(",");

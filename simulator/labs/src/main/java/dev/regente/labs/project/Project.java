@@ -19,7 +19,7 @@ import java.util.List;
 /**
  * A student's Java or Python project, as created by {@code lab new}, with its kernel class loaded and ready to run.
  *
- * @param codec encodes the kernel's messages for a real network
+ * @param codec the codec that encodes the kernel's messages for a real network
  * @param warnings remarks for the student that do not affect the points
  */
 public record Project(Lab lab, KernelFactory kernels, SocketCodec codec, List<String> warnings)
@@ -33,21 +33,21 @@ public record Project(Lab lab, KernelFactory kernels, SocketCodec codec, List<St
         return Lab.read(LabFiles.find(directory.resolve("lab").toString()));
     }
 
-    /** Reads the lab, and compiles or loads the class. */
+    /** Opens the project in a directory: reads its lab, and compiles or loads the student's class. */
     public static Project open(Path directory, LocalizedTexts texts) throws IOException, UnusableSubmissionException {
         Lab lab = readLab(directory, texts);
         Path java = directory.resolve("src/main/java");
         Sources sources = Sources.of(List.of(Files.isDirectory(java) ? java : directory));
         PythonProgram python = PythonProgram.find(sources, lab.kernel(), List.of(), texts);
         if (python != null) {
-            PythonKernelFactory kernels = PythonKernelFactory.local(python);
+            PythonKernelFactory kernels = PythonKernelFactory.createLocal(python);
             kernels.load(texts);
             return new Project(lab.withPythonHints(), kernels, SocketCodec.PYTHON, List.of());
         }
         Program program = Program.compile(
-                SourceSelection.of(sources.files(), lab.kernel(), List.of(), texts), lab.kernel(), texts);
+                SourceSelection.of(sources.javaFiles(), lab.kernel(), List.of(), texts), lab.kernel(), texts);
         List<Class<?>> classes = program.load();
-        return new Project(lab, program.createLocalFactory(classes), SocketCodec.java(classes), program.warnings());
+        return new Project(lab, program.createLocalFactory(classes), SocketCodec.forJava(classes), program.warnings());
     }
 
     @Override

@@ -23,8 +23,8 @@ public final class ProjectLibrary {
     private static final String PAPER = "dev/regente/sim/algorithm/paper/";
 
     /**
-     * The types whose sources are included, by library. Other types in these packages are left out because they solve
-     * labs.
+     * The types whose sources are included, by library. Other types in these packages are left out because they contain
+     * solutions to labs.
      */
     static final Map<String, List<String>> SOURCES = Map.of(
             "election-lib",
@@ -65,14 +65,15 @@ public final class ProjectLibrary {
                 """.formatted(name, version));
         Path jar = directory.resolve(file + ".jar");
         if (Files.isDirectory(classes)) {
-            Files.write(jar, jar(readAllFiles(classes))); // Regente runs from its build directories
+            // Regente is running from its build directories, so the jar has to be created here.
+            Files.write(jar, createJar(readAllFiles(classes)));
         } else {
             Files.copy(classes, jar);
         }
-        Files.write(directory.resolve(file + "-sources.jar"), jar(sources(name)));
+        Files.write(directory.resolve(file + "-sources.jar"), createJar(readSources(name)));
     }
 
-    private static Map<String, byte[]> sources(String name) {
+    private static Map<String, byte[]> readSources(String name) {
         Map<String, byte[]> sources = new TreeMap<>();
         for (String type : SOURCES.get(name)) {
             sources.put(type + ".java", Resources.bytes(ProjectLibrary.class, "/sources/" + type + ".java"));
@@ -90,7 +91,7 @@ public final class ProjectLibrary {
         return files;
     }
 
-    public static byte[] jar(Map<String, byte[]> files) throws IOException {
+    public static byte[] createJar(Map<String, byte[]> files) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {

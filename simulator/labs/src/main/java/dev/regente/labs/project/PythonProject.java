@@ -22,12 +22,13 @@ public final class PythonProject {
     private PythonProject() {}
 
     /** Returns the contents of the files, by file name. */
-    public static Map<String, String> files(LabFiles lab, String kernel, LocalizedTexts texts) throws IOException {
-        String file = PythonSource.fileOf(kernel);
+    public static Map<String, String> generateFiles(LabFiles lab, String kernel, LocalizedTexts texts)
+            throws IOException {
+        String file = PythonSource.fileNameOf(kernel);
         String language = texts.portuguese() ? "pt/" : "en/";
         String starter = texts.portuguese() ? lab.read("pt/" + file).orElse(null) : null;
         if (starter == null) {
-            starter = COMMENT.matcher(lab.text("en/" + file))
+            starter = COMMENT.matcher(lab.readRequired("en/" + file))
                     .replaceAll(
                             comment -> Matcher.quoteReplacement(comment.group(1) + texts.translate(comment.group(2))));
         }
@@ -38,8 +39,9 @@ public final class PythonProject {
         files.put(
                 "README.md",
                 PythonWording.adaptPage(
-                        lab.text(language + "README.md").replace("src/main/java/" + kernel + ".java", file)));
-        files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1")); // the other pages are not in the project
+                        lab.readRequired(language + "README.md").replace("src/main/java/" + kernel + ".java", file)));
+        // Links are removed, because the pages that they refer to are not part of the project.
+        files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1"));
         files.put(Python.PACKAGE, Python.packageText());
         return files;
     }

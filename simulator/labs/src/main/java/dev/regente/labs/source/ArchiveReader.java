@@ -34,12 +34,13 @@ public final class ArchiveReader {
     /** Receives the files of an archive. */
     public interface Visitor {
         /**
-         * Handles a file.
+         * Handles one file of the archive.
          *
-         * @param path relative, with {@code /} between its parts, none of which is empty, {@code .} or {@code ..}
-         * @param content valid during this call
+         * @param path the file's relative path, with {@code /} as the separator; no path element is empty, {@code .} or
+         *     {@code ..}
+         * @param content the file's content, which can be read only during this call
          */
-        void file(String path, FileTime written, InputStream content) throws IOException;
+        void visitFile(String path, FileTime written, InputStream content) throws IOException;
     }
 
     static boolean isZip(String name) {
@@ -57,7 +58,7 @@ public final class ArchiveReader {
     /**
      * Visits the files of an archive. The format is detected from the content, not from the name.
      *
-     * @throws IOException if it is damaged, empty or too large; the message has its name
+     * @throws IOException if the archive is damaged, empty or too large; the message includes its name
      */
     public void read(String name, InputStream content, Visitor visitor) throws IOException {
         int[] files = {0};
@@ -67,7 +68,7 @@ public final class ArchiveReader {
                     .filter(part -> !part.matches("\\.{0,2}"))
                     .collect(Collectors.joining("/"));
             if (!relative.isEmpty()) {
-                visitor.file(relative, written, in);
+                visitor.visitFile(relative, written, in);
             }
         };
         try {
@@ -86,7 +87,8 @@ public final class ArchiveReader {
             }
         } catch (EOFException e) {
             throw new IOException(name + " is incomplete: the archive ends too early", e);
-        } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
+        } catch (ZipException | IllegalArgumentException e) {
+            // IllegalArgumentException means that an entry name is flagged as UTF-8 but is not valid UTF-8.
             if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
                 throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
             }
@@ -111,7 +113,7 @@ public final class ArchiveReader {
                         .toList();
                 for (ZipEntry entry : entries) {
                     try (InputStream in = zip.getInputStream(entry)) {
-                        visitor.file(entry.getName(), entry.getLastModifiedTime(), in);
+                        visitor.visitFile(entry.getName(), entry.getLastModifiedTime(), in);
                     }
                 }
             }

@@ -12,9 +12,9 @@ import java.util.stream.IntStream;
  * so that a submission cannot stall the grader.
  *
  * @param name the file's path in the submission
- * @param packageName empty for none
+ * @param packageName the name of the declared package, or an empty string for the default package
  * @param types the names of the top-level types
- * @param nested the names of all types that the file declares, nested ones too
+ * @param nested the names of all types that the file declares, including nested types
  * @param tokens the identifiers, keywords, literals and symbols, in order
  */
 public record JavaSource(
@@ -100,9 +100,9 @@ public record JavaSource(
                 i = indexAfterOrEnd(text, text.indexOf("*/", i + 2), 2);
                 continue;
             } else if (text.startsWith("\"\"\"", i)) {
-                end = endOfLiteral(text, i + 3, "\"\"\"", false);
+                end = findEndOfLiteral(text, i + 3, "\"\"\"", false);
             } else if (c == '"' || c == '\'') {
-                end = endOfLiteral(text, i + 1, String.valueOf(c), true);
+                end = findEndOfLiteral(text, i + 1, String.valueOf(c), true);
             } else if (Character.isJavaIdentifierPart(c)) {
                 end = i + 1;
                 while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {
@@ -121,7 +121,7 @@ public record JavaSource(
         return found < 0 ? text.length() : found + length;
     }
 
-    private static int endOfLiteral(String text, int from, String quote, boolean oneLine) {
+    private static int findEndOfLiteral(String text, int from, String quote, boolean oneLine) {
         for (int i = from; i < text.length(); i++) {
             if (text.startsWith(quote, i)) {
                 return i + quote.length();

@@ -14,31 +14,35 @@ import java.util.Map;
 public record PythonProgram(String kernel, Map<String, String> files) {
 
     /**
-     * Chooses the files of a submission in Python, by the rules of {@link SourceSelection}.
+     * Selects the files of a Python submission, following the rules of {@link SourceSelection}.
      *
      * @param starters the starter files that students were given
-     * @return null if the submission is in Java, or in neither language
-     * @throws UnusableSubmissionException if the class is missing, or there are several
+     * @return the program, or null if the submission is written in Java or in neither language
+     * @throws UnusableSubmissionException if the class is missing, or exists in several different versions
      */
     public static PythonProgram find(
             Sources sources, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws UnusableSubmissionException {
-        List<SourceFile> found = new ArrayList<>(
-                sources.python().stream().filter(file -> file.declares(kernel)).toList());
+        List<SourceFile> found = new ArrayList<>(sources.pythonFiles().stream()
+                .filter(file -> file.declares(kernel))
+                .toList());
         if (found.isEmpty()) {
-            if (sources.files().isEmpty() && !sources.python().isEmpty()) {
+            if (sources.javaFiles().isEmpty() && !sources.pythonFiles().isEmpty()) {
                 throw UnusableSubmissionException.forReview(
-                        texts.format("no-class-in", kernel, SourceSelection.names(sources.python())));
+                        texts.format("no-class-in", kernel, SourceSelection.formatNames(sources.pythonFiles())));
             }
             return null;
         }
-        sources.files().stream().filter(file -> file.types().contains(kernel)).forEach(found::add);
+        sources.javaFiles().stream()
+                .filter(file -> file.types().contains(kernel))
+                .forEach(found::add);
         if (!(SourceSelection.chooseVersion(kernel, found, starters, texts) instanceof PythonSource main)) {
             return null;
         }
         String name = main.name().substring(main.name().lastIndexOf('/') + 1);
-        // platforms rename submitted files, perhaps with the student's name
-        String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileOf(kernel);
+        // Learning platforms rename submitted files, so the name may include the student's name and be invalid as a
+        // module name.
+        String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileNameOf(kernel);
         return new PythonProgram(
                 kernel, PythonImports.of(module, main.text(), file -> readSibling(main, file, sources)));
     }
@@ -49,7 +53,7 @@ public record PythonProgram(String kernel, Map<String, String> files) {
      */
     private static String readSibling(PythonSource main, String name, Sources sources) {
         String folder = main.name().substring(0, main.name().lastIndexOf('/') + 1);
-        for (PythonSource file : sources.python()) {
+        for (PythonSource file : sources.pythonFiles()) {
             boolean prefixed = file.name().matches("[^/]*(_assignsubmission_[a-z]+|_\\d+_\\d+)_" + name);
             if (file.name().equals(folder + name) || (prefixed && folder.isEmpty())) {
                 return file.text();

@@ -28,11 +28,11 @@ public record PythonSource(String name, String text, List<String> tokens) implem
     }
 
     /** Returns the name of the file in which students write this class. */
-    public static String fileOf(String kernel) {
+    public static String fileNameOf(String kernel) {
         return kernel.toLowerCase(Locale.ROOT) + ".py";
     }
 
-    /** Whether the file defines a class of this name. */
+    /** Returns whether the file defines a class of this name. */
     boolean declares(String type) {
         return java.util.Collections.indexOfSubList(tokens, List.of("class", type)) >= 0;
     }
@@ -90,7 +90,7 @@ public record PythonSource(String name, String text, List<String> tokens) implem
                 statement = endStatement(tokens, statement);
             } else if (!Character.isWhitespace(c)) {
                 depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
-                end = endOfToken(text, i);
+                end = findEndOfToken(text, i);
                 tokens.add(text.substring(i, end));
             }
         }
@@ -98,7 +98,10 @@ public record PythonSource(String name, String text, List<String> tokens) implem
         return tokens;
     }
 
-    /** Ends the statement that begins at this token, or removes it if it is a docstring. Returns where the next begins. */
+    /**
+     * Ends the statement that begins at the token index {@code start}, or removes it if it is a docstring. Returns the
+     * index at which the next statement begins.
+     */
     private static int endStatement(List<String> tokens, int start) {
         if (tokens.size() == start + 1 && isStringLiteral(tokens.get(start))) {
             tokens.remove(start);
@@ -108,7 +111,7 @@ public record PythonSource(String name, String text, List<String> tokens) implem
         return tokens.size();
     }
 
-    private static int endOfToken(String text, int start) {
+    private static int findEndOfToken(String text, int start) {
         char first = text.charAt(start);
         int end = start + 1;
         if (first != '"' && first != '\'') {

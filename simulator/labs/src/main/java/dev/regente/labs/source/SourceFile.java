@@ -4,7 +4,7 @@ import java.util.List;
 
 /** A file of a submission, in Java or Python. */
 public interface SourceFile {
-    /** The file's path in the submission. */
+    /** Returns the file's path in the submission. */
     String name();
 
     String text();

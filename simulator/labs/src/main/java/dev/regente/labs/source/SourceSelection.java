@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /**
  * Selects the files of a submission to compile: the one that declares the student's class, and those whose types it
- * uses. If a type has several versions, unchanged starters and files named like backups are skipped. If different
- * versions remain, the teacher must review the submission.
+ * uses. If a type has several versions, unchanged starter files (the skeletons that students were given) and files
+ * named like backups are skipped. If different versions remain, the teacher must review the submission.
  */
 public final class SourceSelection {
     /**
@@ -48,11 +48,11 @@ public final class SourceSelection {
     }
 
     /**
-     * Chooses the files.
+     * Returns the files to compile.
      *
      * @param kernel the simple name of the student's class, whose file comes first
      * @param starters the starter files that students were given
-     * @throws UnusableSubmissionException if the class is missing, or there are several
+     * @throws UnusableSubmissionException if the class is missing, or exists in several different versions
      */
     public static List<JavaSource> of(
             List<JavaSource> all, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
@@ -64,9 +64,9 @@ public final class SourceSelection {
         if (all.isEmpty()) {
             throw UnusableSubmissionException.forReview(texts.format("no-sources"));
         }
-        List<JavaSource> found = filesDeclaring(kernel);
+        List<JavaSource> found = findFilesDeclaring(kernel);
         if (found.isEmpty()) {
-            throw UnusableSubmissionException.forReview(texts.format("no-class-in", kernel, names(all)));
+            throw UnusableSubmissionException.forReview(texts.format("no-class-in", kernel, formatNames(all)));
         }
         Set<JavaSource> chosen = new LinkedHashSet<>();
         Deque<JavaSource> waiting = new ArrayDeque<>(List.of(chooseVersion(kernel, found, starters, texts)));
@@ -78,7 +78,7 @@ public final class SourceSelection {
                 seen.addAll(next.nested());
                 for (String name : next.tokens()) {
                     if (JavaSource.isName(name) && seen.add(name)) {
-                        List<JavaSource> used = preferSameFolder(next, filesDeclaring(name));
+                        List<JavaSource> used = preferSameFolder(next, findFilesDeclaring(name));
                         if (!used.isEmpty()) {
                             waiting.add(chooseVersion(name, used, starters, texts));
                         }
@@ -89,20 +89,23 @@ public final class SourceSelection {
         return List.copyOf(chosen);
     }
 
-    private List<JavaSource> filesDeclaring(String type) {
+    private List<JavaSource> findFilesDeclaring(String type) {
         return byType.getOrDefault(type, List.of());
     }
 
     /** Returns the candidates in the same folder as the referring file, or all candidates if none is there. */
     private static List<JavaSource> preferSameFolder(JavaSource referrer, List<JavaSource> files) {
-        return excludeUnlessAll(files, file -> !folder(file).equals(folder(referrer)));
+        return excludeUnlessAll(files, file -> !folderOf(file).equals(folderOf(referrer)));
     }
 
-    private static String folder(JavaSource file) {
+    private static String folderOf(JavaSource file) {
         return file.name().substring(0, file.name().lastIndexOf('/') + 1);
     }
 
-    /** Chooses among the files that declare a type. */
+    /**
+     * Chooses one of the files that declare a type, skipping unchanged starter files and backups. Throws if different
+     * versions remain.
+     */
     static <T extends SourceFile> T chooseVersion(
             String type, List<T> files, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws UnusableSubmissionException {
@@ -110,18 +113,18 @@ public final class SourceSelection {
         left = excludeUnlessAll(left, SourceSelection::looksLikeBackup);
         T first = left.get(0);
         if (left.stream().anyMatch(file -> !file.tokens().equals(first.tokens()))) {
-            throw UnusableSubmissionException.forReview(texts.format("many-classes", type, names(left)));
+            throw UnusableSubmissionException.forReview(texts.format("many-classes", type, formatNames(left)));
         }
         return first;
     }
 
     private static boolean isStarter(SourceFile file, List<? extends SourceFile> starters) {
-        // a student may have moved it into a package
-        List<String> tokens = file instanceof JavaSource java ? withoutPackage(java) : file.tokens();
+        // The package declaration is ignored, because a student may have moved the starter class into a package.
+        List<String> tokens = file instanceof JavaSource java ? stripPackageDeclaration(java) : file.tokens();
         return starters.stream().anyMatch(starter -> starter.tokens().equals(tokens));
     }
 
-    private static List<String> withoutPackage(JavaSource file) {
+    private static List<String> stripPackageDeclaration(JavaSource file) {
         boolean packaged = !file.packageName().isEmpty() && file.tokens().get(0).equals("package");
         return packaged
                 ? file.tokens()
@@ -149,7 +152,7 @@ public final class SourceSelection {
         }
     }
 
-    static String names(List<? extends SourceFile> files) {
+    static String formatNames(List<? extends SourceFile> files) {
         return files.stream().limit(10).map(SourceFile::name).sorted().collect(Collectors.joining(", "))
                 + (files.size() > 10 ? ", ..." : "");
     }

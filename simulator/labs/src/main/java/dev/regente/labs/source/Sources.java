@@ -39,7 +39,7 @@ public final class Sources {
      * Reads all Java and Python files, ignoring the case of their extensions. Tar archives are opened only if there is
      * no source file outside them, because next to a solution they are usually backups.
      *
-     * @throws IOException if one cannot be read, or there are too many; the message says which
+     * @throws IOException if a file cannot be read or the submission is too large; the message gives the reason
      */
     public static Sources of(List<Path> paths) throws IOException {
         Sources sources = of(paths, false);
@@ -56,17 +56,17 @@ public final class Sources {
         return sources;
     }
 
-    /** The Java files. */
-    public List<JavaSource> files() {
+    /** Returns the Java files. */
+    public List<JavaSource> javaFiles() {
         return files;
     }
 
-    /** The Python files, without the package that comes with a lab, and without installed libraries. */
-    public List<PythonSource> python() {
+    /** Returns the Python files, excluding Regente's own Python package and installed libraries. */
+    public List<PythonSource> pythonFiles() {
         return python;
     }
 
-    /** The Java and the Python files. */
+    /** Returns the Java files followed by the Python files. */
     public List<SourceFile> all() {
         List<SourceFile> all = new ArrayList<>(files);
         all.addAll(python);
@@ -74,7 +74,7 @@ public final class Sources {
     }
 
     /** Returns the names of the files that were not read, such as documents, images and {@code .rar} archives. */
-    public List<String> others() {
+    public List<String> otherFileNames() {
         return others;
     }
 
@@ -84,7 +84,8 @@ public final class Sources {
             return;
         }
         List<Path> found;
-        try (var all = Files.walk(path)) { // does not follow links, which could lead to other people's files
+        try (var all = Files.walk(path)) {
+            // Links are not followed, because they could lead to other people's files.
             found = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                     .limit(MAX_ENTRIES + 1)
                     .sorted()
@@ -144,7 +145,7 @@ public final class Sources {
         }
     }
 
-    /** Whether a file is hidden, or one that macOS adds to archives. */
+    /** Returns whether a file is hidden, or one that macOS adds to archives. */
     private static boolean isMetadata(String name) {
         return name.startsWith("__MACOSX/")
                 || name.contains("/__MACOSX/")

@@ -20,7 +20,7 @@ final class TarReader {
 
     private TarReader() {}
 
-    /** Whether these bytes are the header of an entry, by their checksum. */
+    /** Returns whether a block is the header of an entry, by verifying its checksum. */
     static boolean isHeader(byte[] block) {
         if (block.length < BLOCK) {
             return false;
@@ -35,7 +35,7 @@ final class TarReader {
     /**
      * Visits the files of an archive.
      *
-     * @throws IllegalArgumentException if it is damaged
+     * @throws IllegalArgumentException if the archive is damaged
      */
     static void read(InputStream in, ArchiveReader.Visitor visitor) throws IOException {
         String longName = null;
@@ -44,7 +44,7 @@ final class TarReader {
                 throw new IllegalArgumentException("bad tar header");
             }
             long size = readOctal(header, 124, 12);
-            InputStream content = new Entry(in, size);
+            InputStream content = new EntryInputStream(in, size);
             byte type = header[156];
             if (type == 'L') {
                 byte[] name = content.readNBytes(MAX_EXTENSION);
@@ -54,8 +54,8 @@ final class TarReader {
                 longName = path.find() ? path.group(1) : null;
             } else {
                 if (type == '0' || type == 0) {
-                    visitor.file(
-                            longName == null ? name(header) : longName,
+                    visitor.visitFile(
+                            longName == null ? readEntryName(header) : longName,
                             FileTime.from(readOctal(header, 136, 12), TimeUnit.SECONDS),
                             content);
                 }
@@ -66,7 +66,7 @@ final class TarReader {
         }
     }
 
-    private static String name(byte[] header) {
+    private static String readEntryName(byte[] header) {
         boolean hasPrefix = readString(header, 257, 6).equals("ustar");
         return (hasPrefix ? readString(header, 345, 155) + "/" : "") + readString(header, 0, 100);
     }
@@ -79,18 +79,18 @@ final class TarReader {
         return new String(bytes, from, length, StandardCharsets.UTF_8);
     }
 
-    /** Reads an octal number; -1 if there is none. */
+    /** Reads an octal number from a header field. Returns -1 if the field does not contain one. */
     private static long readOctal(byte[] header, int from, int length) {
         String digits = readString(header, from, length).strip();
         return digits.matches("[0-7]+") ? Long.parseLong(digits, 8) : -1;
     }
 
-    /** The content of one entry. */
-    private static final class Entry extends InputStream {
+    /** A stream that reads the content of one entry. */
+    private static final class EntryInputStream extends InputStream {
         private final InputStream in;
         private long left;
 
-        Entry(InputStream in, long size) {
+        EntryInputStream(InputStream in, long size) {
             this.in = in;
             this.left = size;
         }

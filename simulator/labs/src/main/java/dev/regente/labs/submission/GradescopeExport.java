@@ -59,9 +59,9 @@ public record GradescopeExport(List<Submission> submissions, Map<String, Instant
             JsonNode students = entry.path(":submitters");
             for (int i = 0; i < Math.max(1, students.size()); i++) {
                 JsonNode student = students.path(i);
-                String id = text(student, ":sid", text(student, ":email", folderName));
+                String id = readText(student, ":sid", readText(student, ":email", folderName));
                 id = submissions.containsKey(id) ? id + "-" + folderName + "-" + i : id;
-                submissions.put(id, new Submission(id, text(student, ":name", id), List.of(folder), false, 0));
+                submissions.put(id, new Submission(id, readText(student, ":name", id), List.of(folder), false, 0));
                 if (date != null) {
                     dates.put(id, date);
                 }
@@ -70,12 +70,15 @@ public record GradescopeExport(List<Submission> submissions, Map<String, Instant
         return new GradescopeExport(List.copyOf(submissions.values()), dates);
     }
 
-    private static String text(JsonNode node, String key, String otherwise) {
+    private static String readText(JsonNode node, String key, String otherwise) {
         String text = node.path(key).asText("").strip();
         return text.isEmpty() ? otherwise : text;
     }
 
-    /** Reads a time as Ruby writes it: {@code 2027-03-31 17:34:00.861687000 Z}. */
+    /**
+     * Parses a time in Ruby's format, such as {@code 2027-03-31 17:34:00.861687000 Z}. Returns null if the text is not
+     * a valid time.
+     */
     private static Instant parseTime(String text) {
         try {
             return OffsetDateTime.parse(text.replaceFirst(" ", "T").replace(" ", ""))

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 /**
  * A deadline and the penalty for missing it.
  *
- * @param deadline null if there is none; the learning platform may still mark submissions as late
+ * @param deadline the deadline, or null if there is none; the learning platform may still mark submissions as late
  * @param percent the percentage of the points that is deducted, either once or per started day or hour
  * @param unit the period for which the percentage is deducted; null for a one-time deduction
  */
@@ -20,7 +20,7 @@ public record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
     /**
      * Reads a rule such as {@code 20%}, {@code 10%/day} or {@code 1%/hour}.
      *
-     * @param rule null for no penalty
+     * @param rule the rule to parse, or null for no penalty
      */
     public static LatePolicy of(Instant deadline, String rule, LocalizedTexts texts) {
         if (rule == null) {
@@ -44,17 +44,18 @@ public record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
     /**
      * Returns the percentage of the points that a late submission loses.
      *
-     * @param time when it was handed in; null or before the deadline if only the platform knows that it is late
+     * @param time the time at which the submission was handed in; it is null or before the deadline if only the
+     *     platform's flag shows that the submission is late
      */
-    public int penalty(Instant time) {
-        return penalty(time, ZoneId.systemDefault());
+    public int computePenalty(Instant time) {
+        return computePenalty(time, ZoneId.systemDefault());
     }
 
     /**
      * Returns the penalty, counting calendar days in this zone. A day has 23 or 25 hours when daylight saving time
      * changes.
      */
-    public int penalty(Instant time, ZoneId zone) {
+    public int computePenalty(Instant time, ZoneId zone) {
         if (unit == null || !isLate(time)) {
             return percent;
         }

@@ -19,14 +19,20 @@ import java.util.stream.Stream;
  * The submission of one student.
  *
  * @param id the student's number on the learning platform, or the name if there is no number
- * @param files folders, zip files, Java files and others
+ * @param files the folders, archives and single files that the student submitted
  * @param late whether the platform marked it as late, or it was submitted after the deadline
  * @param penalty the percentage of the points that is deducted for lateness
  */
 public record Submission(String id, String name, List<Path> files, boolean late, int penalty) {
-    /** From Moodle: "Ana Souza_1234567_assignsubmission_file_Ring.java", or a folder without the last part. */
+    /**
+     * Matches Moodle's file names, such as "Ana Souza_1234567_assignsubmission_file_Ring.java", and its folder names,
+     * which lack the last part.
+     */
     private static final Pattern MOODLE = Pattern.compile("(.+)_(\\d+)_assignsubmission_\\w+?(_.*)?");
-    /** From Canvas: "souzaana_LATE_31415_2718281_Ring.java", with the student's number, then that of the file. */
+    /**
+     * Matches Canvas's file names, such as "souzaana_LATE_31415_2718281_Ring.java". The first number identifies the
+     * student, and the second the file.
+     */
     private static final Pattern CANVAS = Pattern.compile("([^_]+)_(LATE_)?(\\d+)_(\\d+)_.+");
     /**
      * Matches the file types that students submit, including some that cannot be graded. Other files, such as the grade
@@ -35,6 +41,7 @@ public record Submission(String id, String name, List<Path> files, boolean late,
     private static final Pattern HANDED_IN = Pattern.compile(
             "(?i)(.+?)(\\.java|\\.py|\\.tar)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
 
+    /** The student to whom a file belongs, and whether the platform marked the file as late. */
     private record Owner(String id, String name, boolean late) {
         /** Parses the student from a file name, or returns null if the file is not a submission. */
         static Owner of(String file, boolean isDirectory) {
@@ -53,7 +60,8 @@ public record Submission(String id, String name, List<Path> files, boolean late,
     }
 
     /**
-     * Reads all submissions in a directory, as Moodle and Canvas name them, or one folder or file for each student.
+     * Reads all submissions in a directory. The entries are either named by Moodle or Canvas, or there is one folder or
+     * file per student.
      *
      * @param results the output directory of the grading, which is skipped
      */
@@ -79,12 +87,12 @@ public record Submission(String id, String name, List<Path> files, boolean late,
         return List.copyOf(found.values());
     }
 
-    /** Whether a file is hidden, or the folder that macOS adds to archives. */
+    /** Returns whether a file is hidden, or the folder that macOS adds to archives. */
     static boolean isHidden(Path entry) {
         return entry.getFileName().toString().matches("\\..*|__MACOSX");
     }
 
-    /** Whether Moodle or Canvas has named this file or folder after a student. */
+    /** Returns whether Moodle or Canvas has named this file or folder after a student. */
     static boolean isNamedByPlatform(Path entry) {
         String name = entry.getFileName().toString();
         return MOODLE.matcher(name).matches() || CANVAS.matcher(name).matches();
@@ -97,13 +105,14 @@ public record Submission(String id, String name, List<Path> files, boolean late,
     }
 
     /**
-     * Returns this submission with its penalty.
+     * Returns a copy of this submission with the late penalty that the policy imposes.
      *
-     * @param time when it was handed in; null if only the platform may know that it is late
+     * @param time the time at which the submission was handed in, or null if it is unknown; then only the platform's
+     *     late flag counts
      */
     public Submission withLatePenalty(LatePolicy lateness, Instant time) {
         boolean isLate = late || lateness.isLate(time);
-        return new Submission(id, name, files, isLate, isLate ? lateness.penalty(time) : 0);
+        return new Submission(id, name, files, isLate, isLate ? lateness.computePenalty(time) : 0);
     }
 
     /**

@@ -40,7 +40,7 @@ public final class SubmissionDownload implements AutoCloseable {
         if (Files.isRegularFile(given)) {
             download.unpacked = Files.createTempDirectory("regente-submissions");
             try (InputStream in = Files.newInputStream(given)) {
-                new ArchiveReader().read(given.getFileName().toString(), in, download::write);
+                new ArchiveReader().read(given.getFileName().toString(), in, download::unpackFile);
             } catch (IOException e) {
                 download.close();
                 throw new IllegalArgumentException(
@@ -52,7 +52,7 @@ public final class SubmissionDownload implements AutoCloseable {
         return download;
     }
 
-    private void write(String path, FileTime written, InputStream content) throws IOException {
+    private void unpackFile(String path, FileTime written, InputStream content) throws IOException {
         if (++files > Sources.MAX_ENTRIES) {
             throw new IOException("the download has more than " + Sources.MAX_ENTRIES + " files");
         }

@@ -11,7 +11,7 @@ public record LocalizedTexts(boolean portuguese) {
     /**
      * Returns the texts in a language.
      *
-     * @param language en, pt, or null for that of the system
+     * @param language {@code en} or {@code pt}, or null for the system's language
      */
     public static LocalizedTexts forLanguage(String language) {
         return new LocalizedTexts((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
@@ -23,7 +23,7 @@ public record LocalizedTexts(boolean portuguese) {
 
     /** Returns a failure reason of the simulator as a sentence in this language. */
     public String translate(String english) {
-        return portuguese ? ReasonTranslator.inPortuguese(english) : ReasonTranslator.inEnglish(english);
+        return portuguese ? ReasonTranslator.toPortuguese(english) : ReasonTranslator.toEnglish(english);
     }
 
     /** Returns the message with this key, with its placeholders filled in. */

@@ -16,16 +16,16 @@ public final class PythonWording {
 
     /** Returns a lab's instructions with Python names in place of Java names. */
     public static String adaptPage(String page) {
-        return replace(page, PAGE_NAMES);
+        return applyReplacements(page, PAGE_NAMES);
     }
 
     /** Returns a test's hint with Python names in place of Java names. */
     public static String adaptHint(String hint) {
-        return replace(hint, HINT_NAMES);
+        return applyReplacements(hint, HINT_NAMES);
     }
 
     /** Applies replacements that are listed as pairs of lines: the Java wording, then the Python wording. */
-    private static String replace(String text, String passages) {
+    private static String applyReplacements(String text, String passages) {
         String result = text;
         Iterator<String> lines = passages.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))

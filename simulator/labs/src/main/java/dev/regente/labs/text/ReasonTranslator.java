@@ -27,7 +27,7 @@ public final class ReasonTranslator {
      * A sentence with placeholders.
      *
      * @param english the texts before, between and after its placeholders
-     * @param placeholders the numbers of the placeholders in their order
+     * @param placeholders the numbers of the placeholders, in the order in which they occur
      */
     private record Sentence(List<String> english, List<Integer> placeholders, String translation) {
         static Sentence of(String english, String translation) {
@@ -77,17 +77,20 @@ public final class ReasonTranslator {
     }
 
     private ReasonTranslator(String file, String decimalSeparator) {
-        this.sentences = read(file);
+        this.sentences = readSentences(file);
         this.decimalSeparator = decimalSeparator;
     }
 
-    /** Returns a reason without the notation of scenarios. Unknown texts stay as they are. */
-    static String inEnglish(String reason) {
+    /** Rewrites a failure reason as a plain English sentence. Text that matches no pattern is returned unchanged. */
+    static String toEnglish(String reason) {
         return ENGLISH.translate(reason);
     }
 
-    /** Returns a reason in Portuguese. Unknown texts, such as names and messages of Java, stay as they are. */
-    public static String inPortuguese(String reason) {
+    /**
+     * Translates a failure reason into Portuguese. Text that matches no pattern, such as names and Java's own messages,
+     * is returned unchanged.
+     */
+    public static String toPortuguese(String reason) {
         return PORTUGUESE.translate(reason);
     }
 
@@ -108,7 +111,7 @@ public final class ReasonTranslator {
         return reason;
     }
 
-    private static List<Sentence> read(String file) {
+    private static List<Sentence> readSentences(String file) {
         List<Sentence> sentences = new ArrayList<>();
         Iterator<String> lines = Resources.text(ReasonTranslator.class, "/dev/regente/labs/" + file)
                 .lines()

@@ -21,21 +21,22 @@ import java.util.stream.Stream;
  * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that it can
  * still be killed before the lease expires.
  *
- * <p>A {@link ProgramGuard} kills the program when this process is killed. Nothing ends it while this process is paused.
+ * <p>A {@link ProgramGuard} kills the program when this process is killed. While this process is paused, however,
+ * nothing stops the program.
  */
-final class LedProcess {
+final class LeaderOnlyProgram {
     /** The safety margin between SIGKILL and the expiry of the lease. */
     static final Duration MARGIN = Duration.ofMillis(200);
 
     /** How often the leadership is checked, because a higher term can end it before the lease expires. */
     private static final long POLL_MILLIS = 50;
 
-    /** A process that runs this long after SIGKILL is logged. */
+    /** A message is logged if a process is still running this long after SIGKILL. */
     private static final long KILL_MILLIS = 1_000;
 
-    /** Tells how long the lease of this node lasts. */
+    /** Supplies the remaining time of this node's lease. */
     @FunctionalInterface
-    interface LeaseLeft {
+    interface RemainingLease {
         Duration get() throws InterruptedException;
     }
 
@@ -48,13 +49,13 @@ final class LedProcess {
     private volatile boolean transferWanted;
 
     /**
-     * Creates the description of a program without starting it.
+     * Creates a runner for a program, without starting the program.
      *
-     * @param environment added to that of this process
-     * @param grace the time between the request to end and the kill
-     * @param log receives a line for each start and end; must not block
+     * @param environment the variables that are added to the environment of this process for the program
+     * @param grace the time between SIGTERM and SIGKILL
+     * @param log the consumer of a message for each start and stop of the program; it must not block
      */
-    LedProcess(
+    LeaderOnlyProgram(
             List<String> command,
             Map<String, String> environment,
             Duration grace,
@@ -67,12 +68,18 @@ final class LedProcess {
         this.log = log;
     }
 
-    /** Whether the lead lasts long enough to start the program, or to let it run. */
+    /**
+     * Returns whether the program may start or keep running. That requires enough remaining lease to stop it in time,
+     * and no pending shutdown or leadership transfer.
+     */
     boolean mayRun(Lead lead) {
         return !closed && !transferWanted && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
     }
 
-    /** Sets a variable of the next runs. Called by the thread that calls {@link #run}. */
+    /**
+     * Sets an environment variable for future runs of the program. Must be called by the thread that calls {@link
+     * #run}.
+     */
     void setVariable(String name, String value) {
         environment.put(name, value);
     }
@@ -80,14 +87,15 @@ final class LedProcess {
     /**
      * Starts the program and waits until all of its processes have exited.
      *
-     * @param leaseLeft how long no other node can lead; a new token of this node ends {@code lead}, but not its lease
-     * @return the exit status of the main process, or empty if it was stopped
+     * @param leaseLeft the time during which no other node can become leader. It can outlast {@code lead}, which also
+     *     ends when this node gets a new token
+     * @return the exit status of the main process, or an empty result if this class stopped the program
      */
-    OptionalInt run(Lead lead, LeaseLeft leaseLeft) throws IOException, InterruptedException {
+    OptionalInt run(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
         try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
-            Process main = program.main();
+            Process main = program.mainProcess();
             log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
                     + main.pid());
             while (mayRun(lead)) {
@@ -106,19 +114,19 @@ final class LedProcess {
         }
     }
 
-    private void stop(ProgramProcesses program, LeaseLeft leaseLeft) throws InterruptedException {
+    private void stop(ProgramProcesses program, RemainingLease leaseLeft) throws InterruptedException {
         CompletableFuture<Void> ended = program.terminate();
         long end = System.nanoTime() + grace.toNanos();
-        // the lease may end earlier than it seemed a moment ago, or last longer
+        // Check the lease on every iteration, because it may be shortened or renewed during the wait.
         while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
             Waits.await(ended, POLL_MILLIS);
         }
-        if (!program.known().isEmpty()) {
+        if (!program.listKnownRunning().isEmpty()) {
             log.accept(command.get(0) + " did not end in time: killed");
         }
         program.kill();
-        if (!Waits.await(ended, KILL_MILLIS) && !program.known().isEmpty()) {
-            log.accept("waiting for the processes " + program.known() + ", which SIGKILL has not stopped");
+        if (!Waits.await(ended, KILL_MILLIS) && !program.listKnownRunning().isEmpty()) {
+            log.accept("waiting for the processes " + program.listKnownRunning() + ", which SIGKILL has not stopped");
         }
         ended.join();
     }
@@ -145,7 +153,7 @@ final class LedProcess {
     }
 
     /** Finds a program by its path, or by its name in {@code PATH}. */
-    static Optional<Path> find(String program) {
+    static Optional<Path> findExecutable(String program) {
         if (program.indexOf('/') >= 0 || program.indexOf('\\') >= 0) {
             return Optional.of(Path.of(program)).filter(Files::isExecutable).filter(Files::isRegularFile);
         }

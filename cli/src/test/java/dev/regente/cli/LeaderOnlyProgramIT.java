@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @DisabledOnOs(OS.WINDOWS) // the programs are shell scripts
-class LedProcessIT {
+class LeaderOnlyProgramIT {
     @TempDir
     Path directory;
 
@@ -37,12 +37,12 @@ class LedProcessIT {
 
     private Duration grace = Duration.ofMillis(500);
 
-    private LedProcess shell(String script) throws InterruptedException {
+    private LeaderOnlyProgram shell(String script) throws InterruptedException {
         return shell(script, ProgramProcesses.Tools.find());
     }
 
-    private LedProcess shell(String script, ProgramProcesses.Tools tools) {
-        return new LedProcess(
+    private LeaderOnlyProgram shell(String script, ProgramProcesses.Tools tools) {
+        return new LeaderOnlyProgram(
                 List.of("sh", "-c", script),
                 Map.of("DIR", directory.toString(), "REGENTE_NODE", "3"),
                 grace,
@@ -50,11 +50,12 @@ class LedProcessIT {
                 log::add);
     }
 
-    private CompletableFuture<OptionalInt> start(LedProcess program) {
+    private CompletableFuture<OptionalInt> start(LeaderOnlyProgram program) {
         return start(program, lead::remaining);
     }
 
-    private CompletableFuture<OptionalInt> start(LedProcess program, LedProcess.LeaseLeft leaseLeft) {
+    private CompletableFuture<OptionalInt> start(
+            LeaderOnlyProgram program, LeaderOnlyProgram.RemainingLease leaseLeft) {
         CompletableFuture<OptionalInt> status = new CompletableFuture<>();
         new Thread(() -> {
                     try {
@@ -98,12 +99,12 @@ class LedProcessIT {
     @Test
     void programIsAskedToEndWhenThisNodeStops() throws Exception {
         grace = Duration.ofMinutes(5);
-        LedProcess program =
+        LeaderOnlyProgram program =
                 shell("trap 'echo bye > $DIR/end; exit' TERM; echo 1 > $DIR/started; while :; do sleep 0.01; done");
         BlockingQueue<Lead> elected = new LinkedBlockingQueue<>();
         try (Election election = startWithLongLease(elected)) {
             lead = elected.take();
-            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.leaseLeft(election));
+            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.awaitRemainingLease(election));
             awaitFile("started");
             program.close();
             assertThat(status.get()).isEmpty();
@@ -117,12 +118,12 @@ class LedProcessIT {
     @Test
     void newTokenLeavesTheProgramItsGraceAndItsCleanUpGetsNoSignal() throws Exception {
         grace = Duration.ofMinutes(5);
-        LedProcess program = shell("trap 'sleep 0.5 && echo clean > $DIR/end; exit' TERM;"
+        LeaderOnlyProgram program = shell("trap 'sleep 0.5 && echo clean > $DIR/end; exit' TERM;"
                 + " (sleep 600 &); echo 1 > $DIR/started; while :; do sleep 0.01; done");
         BlockingQueue<Lead> elected = new LinkedBlockingQueue<>();
         try (Election election = startWithLongLease(elected)) {
             lead = elected.take();
-            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.leaseLeft(election));
+            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.awaitRemainingLease(election));
             awaitFile("started");
             election.control().request(new ElectionRequest.TermFloor(1000));
             assertThat(elected.take().token()).isGreaterThan(1000);
@@ -134,13 +135,13 @@ class LedProcessIT {
 
     @Test
     void programThatRefusesToEndIsKilledWithItsChildren() throws Exception {
-        LedProcess program = shell("trap '' TERM; (while :; do sleep 0.01; done) & echo $$ $! > $DIR/ids; wait");
+        LeaderOnlyProgram program = shell("trap '' TERM; (while :; do sleep 0.01; done) & echo $$ $! > $DIR/ids; wait");
         CompletableFuture<OptionalInt> status = start(program);
         String[] ids = awaitFile("ids").split(" ");
-        assertThat(ids).hasSize(2).allMatch(LedProcessIT::isAlive);
+        assertThat(ids).hasSize(2).allMatch(LeaderOnlyProgramIT::isAlive);
         leads.set(false);
         assertThat(status.get()).isEmpty();
-        assertThat(ids).noneMatch(LedProcessIT::isAlive);
+        assertThat(ids).noneMatch(LeaderOnlyProgramIT::isAlive);
         assertThat(log).contains("the lease is about to expire: stopping sh", "sh did not end in time: killed");
     }
 
@@ -164,7 +165,7 @@ class LedProcessIT {
     @EnabledOnOs(OS.LINUX)
     void childThatStartsDuringTheGraceTimeIsStopped() throws Exception {
         String script = "trap 'sleep 600 & echo $! > $DIR/late; exit' TERM; echo 1 > $DIR/started; sleep 600 & wait";
-        LedProcess program = shell(script);
+        LeaderOnlyProgram program = shell(script);
         CompletableFuture<OptionalInt> status = start(program);
         awaitFile("started");
         program.close();
@@ -172,12 +173,12 @@ class LedProcessIT {
         // on a busy machine the shell may be killed before it starts the child
         Path late = directory.resolve("late");
         assertThat(Files.exists(late) ? Files.readAllLines(late) : List.<String>of())
-                .noneMatch(LedProcessIT::isAlive);
+                .noneMatch(LeaderOnlyProgramIT::isAlive);
     }
 
     @Test
     void processesOfAnotherStartAreLeftAlone() throws Exception {
-        LedProcess other = shell("echo $$ > $DIR/other; exec sleep 600");
+        LeaderOnlyProgram other = shell("echo $$ > $DIR/other; exec sleep 600");
         CompletableFuture<OptionalInt> status = start(other);
         String id = awaitFile("other");
         assertThat(shell("exit 0").run(lead, lead::remaining)).hasValue(0);
@@ -196,11 +197,11 @@ class LedProcessIT {
     @Test
     void programIsFoundByNameOrPath() throws Exception {
         Path file = Files.createFile(directory.resolve("job"));
-        assertThat(LedProcess.find(file.toString())).isEmpty();
+        assertThat(LeaderOnlyProgram.findExecutable(file.toString())).isEmpty();
         assertThat(file.toFile().setExecutable(true)).isTrue();
-        assertThat(LedProcess.find(file.toString())).contains(file);
-        assertThat(LedProcess.find("sh")).isPresent();
-        assertThat(LedProcess.find("no-such-program")).isEmpty();
-        assertThat(LedProcess.find(directory.toString())).isEmpty();
+        assertThat(LeaderOnlyProgram.findExecutable(file.toString())).contains(file);
+        assertThat(LeaderOnlyProgram.findExecutable("sh")).isPresent();
+        assertThat(LeaderOnlyProgram.findExecutable("no-such-program")).isEmpty();
+        assertThat(LeaderOnlyProgram.findExecutable(directory.toString())).isEmpty();
     }
 }
