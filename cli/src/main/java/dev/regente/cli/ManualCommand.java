@@ -63,13 +63,13 @@ public final class ManualCommand implements Callable<Integer> {
                 .filter(Files::exists)
                 .findFirst()
                 .orElse(Path.of("docs/README.md"));
-        return "the site is not built; the same pages are in Markdown, beginning with " + first
-                + "; in a clone, release/site/build builds the site";
+        return "the manual's website has not been built. You can read the same pages in Markdown, starting at " + first
+                + "; in a Git clone, run release/site/build to build the website";
     }
 
     static Server startServer(Path site, int port) throws Exception {
         if (port < 0 || port > 65_535) {
-            throw new IllegalArgumentException("--port is " + port + ", but a port is at most 65535");
+            throw new IllegalArgumentException("--port must be between 0 and 65535, not " + port);
         }
         System.setProperty("org.slf4j.simpleLogger.log.org.eclipse.jetty", "warn");
         Server server = new Server();

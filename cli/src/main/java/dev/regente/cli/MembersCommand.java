@@ -34,7 +34,8 @@ import picocli.CommandLine.Spec;
             "  ${COMMAND-FULL-NAME} add 4=10.0.0.4:7101 --peers ...    node 4 runs already, with /observer after its address",
             "  ${COMMAND-FULL-NAME} remove 2 --peers ...               a leader transfers leadership first",
             "  ${COMMAND-FULL-NAME} move 3=10.0.0.9:7101 --peers ...   node 3 keeps its disk, but has a new address",
-            "You can interrupt a change and repeat the command. Exit codes: 0 done, 1 refused or nobody answers, 2 wrong use."
+            "You can interrupt a change and repeat the command.",
+            "Exit codes: 0 done, 1 the change was refused or no node answered, 2 wrong command line."
         })
 public final class MembersCommand implements Callable<Integer> {
     static final List<String> ACTIONS = List.of("members", "add", "remove", "move");
@@ -50,13 +51,13 @@ public final class MembersCommand implements Callable<Integer> {
             names = "--peers",
             required = true,
             paramLabel = "1=HOST:PORT,...",
-            description = "Nodes to ask; one that answers is enough, as it names the others.")
+            description = "The nodes to contact. One reachable node is enough, because it knows the others.")
     private String peers;
 
     @Option(names = "--cluster", description = "The name of the cluster, if the nodes were started with --cluster.")
     private String cluster;
 
-    @Option(names = "--id", description = "With a certificate: the number of the node that it names.")
+    @Option(names = "--id", description = "With a certificate: the node number for which the certificate was issued.")
     private Integer id;
 
     @Option(
@@ -104,7 +105,9 @@ public final class MembersCommand implements Callable<Integer> {
         boolean lists = action.equals("members");
         if (lists != (node == null)) {
             throw new IllegalArgumentException(
-                    lists ? "members takes no node" : action + " needs a node, such as " + exampleNodeArgument());
+                    lists
+                            ? "the action 'members' takes no NODE argument"
+                            : "the action '" + action + "' needs a NODE argument, such as " + exampleNodeArgument());
         }
         if (force && (lists || action.equals("move"))) {
             throw new IllegalArgumentException("--force can be used only with add and remove");
@@ -114,7 +117,8 @@ public final class MembersCommand implements Callable<Integer> {
                 applyChange(force ? members.forced() : members);
                 out.println(
                         action.equals("move")
-                                ? "done: start node " + node + " there, with this address in its options"
+                                ? "done: now start node " + node
+                                        + " at that new address, and put the address in its options"
                                 : "done");
             }
             List<Members.Member> all = members.list();

@@ -43,7 +43,7 @@ import picocli.CommandLine.Spec;
             "  regente node --id 1 --peers 1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103 --data data/n1",
             "Without fixed machines: regente node --kubernetes, or regente node --database URL",
             "The members of a running cluster: regente node members --help (also add, remove, move)",
-            "Exit codes: 1 the node had to give up, or cannot start at this moment: start it again;",
+            "Exit codes: 1 the node has failed, or cannot start at this moment: start it again;",
             "2 it cannot start until somebody changes the command line, the configuration or the data;",
             "130 or 143 when stopped by Ctrl-C or a signal."
         })
@@ -173,8 +173,8 @@ public final class NodeCommand implements Callable<Integer> {
                 AtomicFiles.giveToOwnerOfDirectory(file);
             }
         } catch (IOException e) {
-            System.err.println(
-                    "regente node replace: give the files in " + node.data + " to the user of the node: " + e);
+            System.err.println("regente node replace: could not change the owner of the files in " + node.data + " ("
+                    + e + "). Make the user that runs the node their owner.");
         }
     }
 

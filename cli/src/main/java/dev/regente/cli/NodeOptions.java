@@ -58,7 +58,7 @@ final class NodeOptions {
             names = "--priority",
             converter = PriorityConverter.class,
             description = "Priority (0). The highest is preferred as leader; ties go to the higher node number."
-                    + " never: it only votes.")
+                    + " With 'never', the node only votes.")
     private Integer priority;
 
     @Option(

@@ -68,10 +68,12 @@ class MembersCommandIT {
     @Test
     void wrongUseNamesTheRemedy() {
         String peers = "1=127.0.0.1:1";
-        assertThat(run(2, "node", "add", "--peers", peers)).contains("add needs a node, such as 4=10.0.0.4:7101");
+        assertThat(run(2, "node", "add", "--peers", peers))
+                .contains("the action 'add' needs a NODE argument, such as 4=10.0.0.4:7101");
         assertThat(run(2, "node", "remove", "4=x:1", "--peers", peers))
                 .contains("is not a valid argument of remove: give, for example, 2");
-        assertThat(run(2, "node", "members", "3", "--peers", peers)).contains("members takes no node");
+        assertThat(run(2, "node", "members", "3", "--peers", peers))
+                .contains("the action 'members' takes no NODE argument");
         assertThat(run(2, "node", "member")).contains("'member' is not an action: use members, add,");
         assertThat(run(2, "node", "add", "4=127.0.0.1", "--peers", peers)).contains("127.0.0.1");
         assertThat(run(2, "node", "move", "4=127.0.0.1:99999", "--peers", peers))
