@@ -23,16 +23,16 @@ import java.util.TreeMap;
  * A ring algorithm that uses the election library's kernels for the safety level {@code classic}.
  *
  * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), nodes
- * acknowledge each hop and skip a silent successor after the timeout. Otherwise they do neither, so that message counts
- * match the papers.
+ * acknowledge each hop and skip a silent successor after the timeout. In a scenario without failures they neither
+ * acknowledge nor skip, so that message counts match the papers.
  */
-record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, Maker kernel)
+record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, KernelFactory kernel)
         implements SimulatedAlgorithm {
     /** Creates the kernel of one node. */
     @FunctionalInterface
-    interface Maker {
+    interface KernelFactory {
         /** Creates a kernel for a ring of {@code nodes} nodes; {@code initial} is the initial leader, or null. */
-        ClassicRing make(ClassicSettings settings, NodeId initial, int nodes);
+        ClassicRing create(ClassicSettings settings, NodeId initial, int nodes);
     }
 
     /**
@@ -66,16 +66,16 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
         if (isFaultFree(scenario)) {
             return claims;
         }
-        Map<String, Set<Assumption>> skipping = new TreeMap<>();
+        Map<String, Set<Assumption>> withSkipping = new TreeMap<>();
         claims.forEach((property, assumptions) -> {
             Set<Assumption> all = EnumSet.of(Assumption.ACCURATE_DETECTOR);
             all.addAll(assumptions);
             if (!scenario.cluster().detector().oracle()) {
                 all.addAll(List.of(Assumption.SYNCHRONY, Assumption.CLOCK_BOUND));
             }
-            skipping.put(property, all);
+            withSkipping.put(property, all);
         });
-        return skipping;
+        return withSkipping;
     }
 
     @Override
@@ -83,6 +83,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
         return true;
     }
 
+    /** Creates the program that the simulated nodes run in this scenario. */
     @Override
     public Program program(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
@@ -100,14 +101,14 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.ids().get((i + 1) % cluster.ids().size()));
         }
         return ClassicProgram.ofRing(scenario, !faultFree, (node, first) -> {
-            boolean returns =
+            boolean isRejoining =
                     cluster.hasTextbookRules() && (!first || cluster.down().contains(node));
             ClassicSettings settings = new ClassicSettings(
                     node,
                     // Without failures a node needs only its successor, which saves memory in a very large ring.
                     faultFree && cluster.ids().size() > 1 ? List.of(node, successors.get(node)) : cluster.ids(),
                     List.of(),
-                    returns || (first && cluster.starters().starts(node, cluster.initialLeader() == null)),
+                    isRejoining || (first && cluster.starters().starts(node, cluster.initialLeader() == null)),
                     true,
                     faultFree ? 0 : oracle ? DetectorKernel.UNLIMITED_NANOS : cluster.timeoutNanos(),
                     faultFree || cluster.without().contains(SUCCESSOR_LIST)
@@ -116,13 +117,14 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     0,
                     cluster.heartbeatNanos(),
                     cluster.timeoutNanos());
-            return kernel.make(
+            return kernel.create(
                     settings,
-                    first && !returns ? cluster.initialLeader() : null,
+                    first && !isRejoining ? cluster.initialLeader() : null,
                     cluster.ids().size());
         });
     }
 
+    /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
     public SystemRun.Purpose purpose(Object message) {
         ElectionMessage.Body body = ((ElectionMessage) message).body();
@@ -134,6 +136,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                 : SystemRun.Purpose.ELECTION;
     }
 
+    /** Returns how many node ids the message carries, as a measure of its size. */
     @Override
     public int ids(Object message) {
         if (((ElectionMessage) message).body() instanceof RingMessage ring) {

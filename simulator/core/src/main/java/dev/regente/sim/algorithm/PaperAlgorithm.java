@@ -59,6 +59,7 @@ public record PaperAlgorithm(
         return name.equals("bully");
     }
 
+    /** Creates the program that the simulated nodes run in this scenario. */
     @Override
     public Program program(Scenario scenario) {
         return new PaperProgram(scenario);
@@ -86,11 +87,12 @@ public record PaperAlgorithm(
             if (isBullyOrRing() && cluster.hasTextbookRules()) {
                 cluster.down().forEach(node -> started[indexes.get(node)] = true);
             }
-            initialLeader = initialLeader();
+            initialLeader = findInitialLeader();
             graph = scenario.graph();
             if (!cluster.settings().isEmpty()) {
-                // let the kernel reject bad settings now: an exception during the run would count as its defect
-                Objects.requireNonNull(kernel.apply(setting(cluster.ids().get(0), cluster.ids(), 0, false)));
+                // Let the kernel reject invalid settings now. During the run, an exception would count as a defect of
+                // the kernel.
+                Objects.requireNonNull(kernel.apply(createSetting(cluster.ids().get(0), cluster.ids(), 0, false)));
             }
         }
 
@@ -98,7 +100,7 @@ public record PaperAlgorithm(
          * Returns the initial leader, or null. Bully in the form of Coulouris must know which leader failed, so if the
          * scenario names none and the highest node is down, that node counts as the former leader.
          */
-        private NodeId initialLeader() {
+        private NodeId findInitialLeader() {
             if (cluster.initialLeader() != null
                     || !isBullyOrRing()
                     || !TextbookBully.COULOURIS.equals(cluster.settings().get(TextbookBully.FORM))) {
@@ -115,44 +117,45 @@ public record PaperAlgorithm(
 
         @Override
         public List<Part<?>> parts(NodeId node) {
-            Integer place = indexes.get(node);
+            Integer index = indexes.get(node);
             Setting setting;
-            if (place == null) { // This node was down from the start, so it is not in the ring and no node sends to it.
-                setting = setting(node, cluster.ids(), cluster.ids().indexOf(node), true);
+            if (index == null) { // This node was down from the start, so it is not in the ring and no node sends to it.
+                setting = createSetting(node, cluster.ids(), cluster.ids().indexOf(node), true);
             } else {
-                setting = setting(node, nodes, place, started[place]);
-                started[place] = true;
+                setting = createSetting(node, nodes, index, started[index]);
+                started[index] = true;
             }
             return List.of(new Part<>(PART, kernel.apply(setting)));
         }
 
-        private Setting setting(NodeId node, List<NodeId> all, int place, boolean restarted) {
-            boolean unasked = startsByDefault && cluster.initialLeader() == null;
+        private Setting createSetting(NodeId node, List<NodeId> all, int index, boolean restarted) {
+            boolean startsUnlessListed = startsByDefault && cluster.initialLeader() == null;
             return new Setting(
                     node,
                     all,
-                    place,
-                    cluster.starters().starts(node, unasked),
+                    index,
+                    cluster.starters().starts(node, startsUnlessListed),
                     restarted,
                     restarted ? null : initialLeader,
                     cluster.timeoutNanos(),
                     cluster.heartbeatNanos(),
                     cluster.settings(),
-                    graph == null ? null : neighbours(node, all, place));
+                    graph == null ? null : findNeighbours(node, all, index));
         }
 
-        private List<NodeId> neighbours(NodeId node, List<NodeId> all, int place) {
+        private List<NodeId> findNeighbours(NodeId node, List<NodeId> all, int index) {
             boolean complete = all.size() == cluster.ids().size();
             return Arrays.stream(
-                            graph.neighbours(complete ? place : cluster.ids().indexOf(node)))
+                            graph.neighbours(complete ? index : cluster.ids().indexOf(node)))
                     .mapToObj(cluster.ids()::get)
                     .filter(id -> complete || indexes.containsKey(id))
                     .toList();
         }
 
         /**
-         * Opens connections only for an oracle. The papers assume none, and opening them is slow in a very large
-         * cluster.
+         * Returns the peers that a node connects to. Connections are needed only for an oracle failure detector, which
+         * reports crashes through them. Otherwise none are opened, because the papers assume no connections and opening
+         * them is slow in a very large cluster.
          */
         @Override
         public List<NodeId> connections(NodeId node, List<NodeId> all) {
@@ -167,6 +170,7 @@ public record PaperAlgorithm(
         }
     }
 
+    /** Classifies a message as part of the election, of the announcement, or of failure detection. */
     @Override
     public SystemRun.Purpose purpose(Object message) {
         return message instanceof CountedMessage counted
@@ -174,6 +178,7 @@ public record PaperAlgorithm(
                 : SystemRun.Purpose.ELECTION;
     }
 
+    /** Returns how many node ids the message carries, as a measure of its size. */
     @Override
     public int ids(Object message) {
         return message instanceof CountedMessage counted ? counted.ids() : 0;

@@ -65,7 +65,7 @@ public final class CausalStory implements Checker {
                 o.atNanos(),
                 o.kind() == Occurrence.Kind.DROPPED ? null : o.node(),
                 EventDescriptions.describe(o),
-                EventDescriptions.effects(o, routineType, routineNotice),
+                EventDescriptions.describeEffects(o, routineType, routineNotice),
                 isRoutine(o) ? routineKind(o) : null,
                 begins,
                 o.kind() == Occurrence.Kind.DURABLE));

@@ -22,7 +22,7 @@ final class EventDescriptions {
 
     private EventDescriptions() {}
 
-    /** A message that goes to one or more nodes. */
+    /** The text of a message that is sent to one or more nodes, and the text that says whether it arrives. */
     private record SentMessage(String content, String fate) {}
 
     static boolean arrives(Occurrence.Fate fate) {
@@ -34,9 +34,9 @@ final class EventDescriptions {
         String who = o.node() == null ? "" : o.node() + " ";
         return switch (o.kind()) {
             case STARTED -> who + "starts";
-            case RECEIVED -> who + "receives " + content(o.messageType(), o.message()) + " from " + o.from();
+            case RECEIVED -> who + "receives " + describeContent(o.messageType(), o.message()) + " from " + o.from();
             case DROPPED ->
-                content(o.messageType(), o.message()) + " from " + o.from() + " to " + o.node() + " is lost: "
+                describeContent(o.messageType(), o.message()) + " from " + o.from() + " to " + o.node() + " is lost: "
                         + o.detail();
             case TIMER -> who + "is woken by timer " + ((Event.TimerFired<?>) event).timer();
             case DURABLE -> who + "is told that its write is on disk";
@@ -46,7 +46,8 @@ final class EventDescriptions {
             case ASKED ->
                 who + "receives the request "
                         + abbreviate(((Event.Asked<?>) event).ask().toString());
-            // These two details are part of the fingerprint, so they can be reworded only here.
+            // The detail texts of PAUSED and RESUMED are hashed into the run's fingerprint and must not change, so they
+            // are reworded here for display.
             case PAUSED -> who + o.detail().replace("stands still", "is paused");
             case RESUMED -> who + "resumes";
             case CRASHED, DISK, NODE -> who + o.detail();
@@ -55,7 +56,7 @@ final class EventDescriptions {
     }
 
     /** Describes the effects of an event, each after a semicolon. */
-    static String effects(Occurrence o, Predicate<String> routineType, Predicate<Notice> routineNotice) {
+    static String describeEffects(Occurrence o, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         StringBuilder text = new StringBuilder();
         Map<SentMessage, String> sent = new LinkedHashMap<>(); // the receivers of each message
         for (Occurrence.Sent each : o.sent()) {
@@ -64,7 +65,8 @@ final class EventDescriptions {
                     || arrives(each.fate())) { // A routine message is shown only by its type, and only if it arrives.
                 sent.merge(
                         new SentMessage(
-                                routine ? each.type() : content(each.type(), each.message()), fate(each.fate())),
+                                routine ? each.type() : describeContent(each.type(), each.message()),
+                                describeFate(each.fate())),
                         each.to().toString(),
                         (some, more) -> some + ", " + more);
             }
@@ -89,7 +91,7 @@ final class EventDescriptions {
         return text.toString();
     }
 
-    private static String fate(Occurrence.Fate fate) {
+    private static String describeFate(Occurrence.Fate fate) {
         return switch (fate) {
             case LOST -> ", which is lost";
             case CUT -> ", which is lost because the link is cut";
@@ -101,7 +103,7 @@ final class EventDescriptions {
         };
     }
 
-    private static String content(String type, Object message) {
+    private static String describeContent(String type, Object message) {
         String text = message.toString();
         if (message instanceof String || message instanceof Number || message instanceof Boolean) {
             return type + "[" + text + "]";

@@ -94,7 +94,8 @@ public final class FailureOutline implements Checker {
         o.sent().forEach(sent -> applicationMessages.add(sent.number()));
         boolean isResult = !o.notices().isEmpty() || o.failure() != null;
         if (isResult || o.message() != null || !o.sent().isEmpty()) {
-            String text = EventDescriptions.describe(o) + EventDescriptions.effects(o, type -> false, notice -> false);
+            String text = EventDescriptions.describe(o)
+                    + EventDescriptions.describeEffects(o, type -> false, notice -> false);
             List<?> content = isResult || o.message() == null ? o.notices() : List.of(o.message());
             steps.add(new Step(o.atNanos(), isResult ? Kind.RESULT : Kind.MESSAGE, text, values(content)));
         }

@@ -112,7 +112,7 @@ final class Engine {
         }
         actionsWithoutEvent = 0;
         if (events >= eventLimit) {
-            Traffic.Count most = traffic.mostDelivered();
+            Traffic.Count most = traffic.findMostDelivered();
             String cause = most != null && most.delivered > events / 4
                     ? most.delivered + " of them are " + most.type + " messages"
                     : "is there a timer without delay?";
@@ -125,9 +125,10 @@ final class Engine {
     void handle(QueuedEvent item) {
         observer.begin(eventDescription);
         try {
-            boolean due = !item.isObsolete() && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.fires(this));
+            boolean due = !item.isObsolete()
+                    && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.checkDueOrRequeue(this));
             if (due && !postpone(item)) {
-                item.happen(this);
+                item.execute(this);
             }
         } finally {
             observer.end();
@@ -232,7 +233,7 @@ final class Engine {
     }
 
     private void handle(PartHost<?> part, SimNode node) {
-        stateHashes.mark(node);
+        stateHashes.markChanged(node);
         HandlerTwin twin = handlerTwin != null && handlerTwin.samples(events) ? handlerTwin : null;
         if (twin != null) {
             twin.beforeHandler(part);
@@ -268,9 +269,9 @@ final class Engine {
             checkers.get(i).after(occurrence, world);
         }
         if (failure != null) {
-            processes.kernelThrew(nodes.existing(where), failure);
+            processes.onKernelException(nodes.existing(where), failure);
         }
-        stateHashes.after(events);
+        stateHashes.afterEvent(events);
     }
 
     /** Describes the current event; called by other threads. */

@@ -59,15 +59,15 @@ final class ExactMath {
     private ExactMath() {}
 
     /** Returns the upper 32 bits of a double: its sign, its exponent and the top of its mantissa. */
-    private static int high(double x) {
+    private static int highWord(double x) {
         return (int) (Double.doubleToRawLongBits(x) >> 32);
     }
 
-    private static double withHigh(double x, int high) {
+    private static double withHighWord(double x, int high) {
         return Double.longBitsToDouble(((long) high << 32) | (Double.doubleToRawLongBits(x) & 0xFFFFFFFFL));
     }
 
-    private static double polynomial(double x, double... coefficients) {
+    private static double evaluatePolynomial(double x, double... coefficients) {
         double sum = coefficients[coefficients.length - 1];
         for (int i = coefficients.length - 2; i >= 0; i--) {
             sum = coefficients[i] + x * sum;
@@ -77,11 +77,11 @@ final class ExactMath {
 
     /** Returns the natural logarithm of a positive number that is not subnormal. */
     static double log(double x) {
-        int bits = high(x);
+        int bits = highWord(x);
         int fraction = bits & 0xFFFFF;
-        int upper = (fraction + 0x95F64) & 0x100000; // set if the number is nearer to the next power of two
+        int upper = (fraction + 0x95F64) & 0x100000; // nonzero if x is nearer to the next power of two
         int k = (bits >> 20) - 1023 + (upper >> 20);
-        double f = withHigh(x, fraction | (upper ^ 0x3FF00000)) - 1;
+        double f = withHighWord(x, fraction | (upper ^ 0x3FF00000)) - 1;
         if (((2 + fraction) & 0xFFFFF) < 3) {
             if (f == 0) {
                 return k == 0 ? 0 : k * LN2 + k * LN2_REST;
@@ -92,8 +92,8 @@ final class ExactMath {
         double s = f / (2 + f);
         double z = s * s;
         double w = z * z;
-        double even = w * polynomial(w, LOG[1], LOG[3], LOG[5]);
-        double rest = z * polynomial(w, LOG[0], LOG[2], LOG[4], LOG[6]) + even;
+        double even = w * evaluatePolynomial(w, LOG[1], LOG[3], LOG[5]);
+        double rest = z * evaluatePolynomial(w, LOG[0], LOG[2], LOG[4], LOG[6]) + even;
         if (((fraction - 0x6147A) | (0x6B851 - fraction)) > 0) {
             double half = 0.5 * f * f;
             return k == 0
@@ -111,7 +111,7 @@ final class ExactMath {
         if (x < -745.1332191019411) {
             return 0;
         }
-        int size = high(x) & 0x7FFFFFFF;
+        int size = highWord(x) & 0x7FFFFFFF;
         int k = 0;
         double high = x;
         double low = 0;
@@ -124,7 +124,7 @@ final class ExactMath {
         }
         double r = high - low;
         double t = r * r;
-        double c = r - t * polynomial(t, EXP);
+        double c = r - t * evaluatePolynomial(t, EXP);
         if (k == 0) {
             return 1 - ((r * c) / (c - 2) - r);
         }
@@ -132,12 +132,14 @@ final class ExactMath {
         if (k == 1024) {
             return y * 2 * 0x1p1023;
         }
-        return k >= -1021 ? withHigh(y, high(y) + (k << 20)) : withHigh(y, high(y) + ((k + 1000) << 20)) * 0x1p-1000;
+        return k >= -1021
+                ? withHighWord(y, highWord(y) + (k << 20))
+                : withHighWord(y, highWord(y) + ((k + 1000) << 20)) * 0x1p-1000;
     }
 
     /** Returns the cosine of an angle from 0 to 2 pi. */
     static double cos(double x) {
-        int size = high(x);
+        int size = highWord(x);
         if (size <= 0x3FE921FB) {
             return cosNearZero(x, 0);
         }
@@ -152,7 +154,7 @@ final class ExactMath {
         double whole = x - quarters * HALF_PI[0];
         double rest = quarters * HALF_PI_REST[0];
         double y = whole - rest;
-        for (int i = 1; i < 3 && cancels(size, quarters, y, i == 1 ? 16 : 49); i++) {
+        for (int i = 1; i < 3 && losesPrecision(size, quarters, y, i == 1 ? 16 : 49); i++) {
             double before = whole;
             double part = quarters * HALF_PI[i];
             whole = before - part;
@@ -169,23 +171,23 @@ final class ExactMath {
     }
 
     /** Returns whether subtracting this multiple of half of pi from an angle cancels more than {@code bits} bits. */
-    private static boolean cancels(int size, int quarters, double left, int bits) {
+    private static boolean losesPrecision(int size, int quarters, double left, int bits) {
         int multiple =
                 switch (quarters) {
                     case 2 -> 0x400921FB;
                     case 3 -> 0x4012D97C;
                     default -> 0x401921FB;
                 };
-        return size == multiple && (size >> 20) - (high(left) >> 20 & 0x7FF) > bits;
+        return size == multiple && (size >> 20) - (highWord(left) >> 20 & 0x7FF) > bits;
     }
 
     private static double cosNearZero(double x, double roundingError) {
-        int size = high(x) & 0x7FFFFFFF;
+        int size = highWord(x) & 0x7FFFFFFF;
         if (size < 0x3E400000) {
             return 1;
         }
         double z = x * x;
-        double r = z * polynomial(z, COS);
+        double r = z * evaluatePolynomial(z, COS);
         if (size < 0x3FD33333) {
             return 1 - (0.5 * z - (z * r - x * roundingError));
         }
@@ -194,12 +196,12 @@ final class ExactMath {
     }
 
     private static double sinNearZero(double x, double roundingError) {
-        if ((high(x) & 0x7FFFFFFF) < 0x3E400000) {
+        if ((highWord(x) & 0x7FFFFFFF) < 0x3E400000) {
             return x;
         }
         double z = x * x;
         double v = z * x;
-        double r = polynomial(z, SIN);
+        double r = evaluatePolynomial(z, SIN);
         return x - ((z * (0.5 * roundingError - v * r) - roundingError) - v * SIN_FIRST);
     }
 }

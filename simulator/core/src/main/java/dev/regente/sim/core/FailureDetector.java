@@ -8,8 +8,9 @@ package dev.regente.sim.core;
  * ACM 43(2), 1996).
  *
  * @param oracle whether the events come from an oracle instead of the connections
- * @param withinNanos the oracle reports every crash within this time, regardless of the state of the links
- * @param accurateFromNanos before this moment the oracle sometimes suspects running processes; afterwards never
+ * @param withinNanos the time within which the oracle reports every crash, regardless of the state of the links
+ * @param accurateFromNanos the time from which the oracle is accurate; before that time it sometimes suspects running
+ *     processes
  */
 public record FailureDetector(boolean oracle, long withinNanos, long accurateFromNanos) {
     /** Suspects a process when its connection closes, as over TCP. */

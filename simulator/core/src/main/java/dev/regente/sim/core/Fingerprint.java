@@ -4,8 +4,8 @@ package dev.regente.sim.core;
  * The hash of a whole run: time, node, kind and content of every event in order, what each event sent and published,
  * and at intervals the state of all kernels. Equal fingerprints mean equal runs, on every JVM.
  *
- * @param high the first half
- * @param low the second half
+ * @param high the upper 64 bits of the hash
+ * @param low the lower 64 bits of the hash
  */
 public record Fingerprint(long high, long low) {
     /**
@@ -23,7 +23,7 @@ public record Fingerprint(long high, long low) {
     static final int ALL = 63;
 
     /** Converts letters of {@link #INGREDIENTS} to a bit set. */
-    static int ingredients(String letters) {
+    static int parseIngredients(String letters) {
         int set = 0;
         for (int i = 0; i < letters.length(); i++) {
             int at = INGREDIENTS.indexOf(letters.charAt(i));
@@ -45,20 +45,20 @@ public record Fingerprint(long high, long low) {
         if (!text.matches("[0-9a-f]{32}")) {
             throw new IllegalArgumentException("a fingerprint must have 32 hexadecimal digits, not " + text);
         }
-        return new Fingerprint(half(text, 0), half(text, 16));
+        return new Fingerprint(parseHalf(text, 0), parseHalf(text, 16));
     }
 
-    private static long half(String text, int at) {
+    private static long parseHalf(String text, int at) {
         return Long.parseLong(text.substring(at, at + 8), 16) << 32
                 | Long.parseLong(text.substring(at + 8, at + 16), 16);
     }
 
     @Override
     public String toString() {
-        return digits(high) + digits(low);
+        return formatHalf(high) + formatHalf(low);
     }
 
-    private static String digits(long half) {
+    private static String formatHalf(long half) {
         String digits = Long.toHexString(half);
         return "0".repeat(16 - digits.length()) + digits;
     }
@@ -94,17 +94,17 @@ public record Fingerprint(long high, long low) {
             }
         }
 
-        /** Also computes a fingerprint of each ingredient alone. */
-        void separate() {
+        /** From now on, also computes a separate fingerprint for each ingredient (kind of input). */
+        void trackIngredientsSeparately() {
             separate = new Rolling[INGREDIENTS.length()];
             for (int i = 0; i < separate.length; i++) {
                 separate[i] = new Rolling(1 << i);
             }
         }
 
-        /** Returns the fingerprint of this ingredient alone. */
-        Fingerprint valueOf(int place) {
-            return separate[place].value();
+        /** Returns the separate fingerprint of the ingredient at this index of {@link #INGREDIENTS}. */
+        Fingerprint valueOf(int index) {
+            return separate[index].value();
         }
 
         private void mix(long value) {

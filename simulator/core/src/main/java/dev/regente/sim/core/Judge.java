@@ -6,7 +6,8 @@ public interface Judge {
 
     /**
      * Returns one line that explains why a violation of this property does not fail the run, or null if it does fail
-     * the run. A violation with such an explanation is reported as a finding. Called for each violation.
+     * the run. A violation with such an explanation is reported as a finding. The method is called once for each
+     * violation.
      */
     String excuse(String property);
 }

@@ -60,7 +60,7 @@ final class Links {
             throw new IllegalArgumentException(from.id + " sends " + message + " to " + to
                     + (target == null ? ", which does not exist" : ": a message to self"));
         }
-        Traffic.Count count = simulation.traffic.count(simulation.program.messageType(part.name, message));
+        Traffic.Count count = simulation.traffic.getOrCreateCount(simulation.program.messageType(part.name, message));
         count.sent++;
         if (message != lastMessage) {
             lastMessage = message;

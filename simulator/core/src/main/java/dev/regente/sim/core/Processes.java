@@ -71,27 +71,27 @@ final class Processes {
             node.needsHash = true;
             engine.finishEvent();
         }
-        engine.stateHashes.add(node);
+        engine.stateHashes.addChanged(node);
     }
 
-    void end(SimNode node, String why, boolean silent) {
+    void stop(SimNode node, String why, boolean silent) {
         String torn = node.stop();
         engine.links.processEnded(node, silent);
         engine.recordEvent(Occurrence.Kind.CRASHED, node, why + torn);
     }
 
     /** Reports what a kernel threw as a violation and stops the node, as a real host does. */
-    void kernelThrew(SimNode node, Throwable failure) {
+    void onKernelException(SimNode node, Throwable failure) {
         if (failure instanceof InvariantBroken invariant) {
             engine.violation(invariant.invariant(), node.id, invariant.getMessage());
         } else {
-            engine.violation("kernel-threw", node.id, failure + firstFrame(failure));
+            engine.violation("kernel-threw", node.id, failure + formatFirstFrame(failure));
         }
-        end(node, "stopped by " + failure.getClass().getSimpleName(), false);
+        stop(node, "stopped by " + failure.getClass().getSimpleName(), false);
     }
 
     /** Returns the first stack frame outside the JDK, whose frames differ between versions. */
-    private static String firstFrame(Throwable failure) {
+    private static String formatFirstFrame(Throwable failure) {
         for (StackTraceElement frame : failure.getStackTrace()) {
             if (!frame.getClassName().startsWith("java.")
                     && !frame.getClassName().startsWith("jdk.")) {
@@ -110,7 +110,7 @@ final class Processes {
         engine.recordEvent(Occurrence.Kind.RESUMED, node, "goes on");
         List<QueuedEvent> stalled = new ArrayList<>(node.stalled);
         node.stalled.clear();
-        // Items that a slow process had started to handle before the pause come first.
+        // Events that a slow process had started to handle before the pause come first.
         stalled.sort(Comparator.comparing(item -> !item.served));
         int order = node.crashStream().choose(3);
         if (order > 0) {
@@ -120,7 +120,7 @@ final class Processes {
         stalled.forEach(item -> engine.queue.add(item, engine.now));
     }
 
-    /** Notifies the parts of a process that its connection to a peer opened or closed. */
+    /** Notifies all kernels of a process that its connection to a peer opened or closed. */
     void notifyOfLink(SimNode observer, SimNode peer, boolean up, long cause) {
         int process = observer.incarnation;
         if (peer.runsAs.equals(observer.runsAs)) {

@@ -5,11 +5,14 @@ import java.util.Locale;
 import java.util.function.LongConsumer;
 
 /**
- * A future event in the simulation's event queue: a message delivery, a timer, or another scheduled step. Items are
+ * A future event in the simulation's event queue: a message delivery, a timer, or another scheduled step. Events are
  * ordered by time, then by sequence number.
  */
 abstract class QueuedEvent {
-    /** Replaces the incarnation number in an item that stays valid when the node's process stops. */
+    /**
+     * Marks an event that stays valid when the node's process stops. Other events hold the incarnation number of their
+     * process.
+     */
     private static final int ANY_PROCESS = -1;
 
     /** The kinds of events; {@link Waiting#kind} shows their names. */
@@ -63,7 +66,7 @@ abstract class QueuedEvent {
     }
 
     /** Executes the event now. */
-    abstract void happen(Engine engine);
+    abstract void execute(Engine engine);
 
     /** Describes the event for the user who picks the next event of an interactive run. */
     abstract Waiting describe();
@@ -95,7 +98,7 @@ abstract class QueuedEvent {
         final Traffic.Count count;
         final long hash;
         final long number;
-        /** The id that the sender uses, if it is that of another node; otherwise null. */
+        /** The id that the sender uses if it runs under the id of another node, and otherwise null. */
         NodeId sender;
         /** Whether the message has reached the receiver's socket buffer, where a later cut no longer affects it. */
         boolean arrived;
@@ -115,7 +118,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void happen(Engine engine) {
+        void execute(Engine engine) {
             engine.receive(this);
         }
 
@@ -134,7 +137,10 @@ abstract class QueuedEvent {
     static final class Timeout extends QueuedEvent {
         private final PartHost<?> part;
         final PartHost.Timer timer;
-        /** The sequence number of the timer start for which this item was scheduled. */
+        /**
+         * Identifies the start of the timer that scheduled this event; the number changes whenever the timer is
+         * restarted.
+         */
         long order;
 
         Timeout(SimNode node, PartHost<?> part, PartHost.Timer timer) {
@@ -143,16 +149,16 @@ abstract class QueuedEvent {
             this.timer = timer;
         }
 
-        /** Returns whether the timer was neither stopped nor restarted since this item was scheduled. */
+        /** Returns whether the timer was neither stopped nor restarted since this event was scheduled. */
         boolean isCurrent() {
             return timer.running && timer.order == order;
         }
 
         /**
-         * Returns whether the timer fires now. If the timer was restarted since this item was scheduled, queues the
-         * item again for the new due time.
+         * Returns whether the timer fires now. If the timer was restarted since this event was scheduled, queues the
+         * event again for the new due time.
          */
-        boolean fires(Engine engine) {
+        boolean checkDueOrRequeue(Engine engine) {
             boolean fires = isCurrent();
             if (timer.queued == this) {
                 timer.queued = null;
@@ -164,7 +170,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void happen(Engine engine) {
+        void execute(Engine engine) {
             timer.running = false;
             timer.spare = this;
             served = false;
@@ -182,7 +188,10 @@ abstract class QueuedEvent {
         }
     }
 
-    /** Any other step: of a process, of its disk or connections, or of the scenario. */
+    /**
+     * An event that is neither a message nor a timer, such as a process start, a disk sync, a connection change or an
+     * action of the scenario.
+     */
     static final class Step extends QueuedEvent {
         private final Object about;
         private final LongConsumer step;
@@ -200,7 +209,7 @@ abstract class QueuedEvent {
         }
 
         @Override
-        void happen(Engine engine) {
+        void execute(Engine engine) {
             step.accept(cause);
         }
 

@@ -11,7 +11,7 @@ import java.util.function.UnaryOperator;
  * the network's default latency applies, unless {@code latencies} has an entry for that region.
  */
 public record Regions(List<Region> regions, List<Route> latencies) {
-    /** No regions: the latency of the network is that of every link. */
+    /** No regions, so every link has the network's default latency. */
     public static final Regions NONE = new Regions(List.of(), List.of());
 
     /** The nodes in a region. */
@@ -28,7 +28,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
      * @param bothWays whether the latency also applies in the opposite direction
      */
     public record Route(String from, String to, boolean bothWays, Latency latency) {
-        private boolean leads(String start, String end) {
+        private boolean connects(String start, String end) {
             return (from.equals(start) && to.equals(end)) || (bothWays && from.equals(end) && to.equals(start));
         }
     }
@@ -57,7 +57,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
         for (String from : names) {
             for (String to : names) {
                 long found = latencies.stream()
-                        .filter(route -> route.leads(from, to))
+                        .filter(route -> route.connects(from, to))
                         .count();
                 if (found > 1 || (found == 0 && !from.equals(to))) {
                     throw new IllegalArgumentException(
@@ -74,17 +74,17 @@ public record Regions(List<Region> regions, List<Route> latencies) {
         return regions.isEmpty();
     }
 
-    /** Returns the latency from one region to another; {@code within} if there is none. */
+    /** Returns the latency from one region to another, or {@code within} if no route connects them. */
     Latency latency(String start, String end, Latency within) {
         return latencies.stream()
-                .filter(route -> route.leads(start, end))
+                .filter(route -> route.connects(start, end))
                 .findFirst()
                 .map(Route::latency)
                 .orElse(within);
     }
 
-    /** Returns the name of the region of a node; empty if it is in none. */
-    String regionOf(NodeId node) {
+    /** Returns the name of the region of a node, or an empty string if the node is in no region. */
+    String findRegionOf(NodeId node) {
         return regions.stream()
                 .filter(region -> region.nodes().contains(node))
                 .findFirst()

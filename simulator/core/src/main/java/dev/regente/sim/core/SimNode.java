@@ -55,7 +55,7 @@ final class SimNode {
     /** Returns the name of its region, which never changes. */
     String region(Regions regions) {
         if (region == null) {
-            region = regions.regionOf(id);
+            region = regions.findRegionOf(id);
         }
         return region;
     }

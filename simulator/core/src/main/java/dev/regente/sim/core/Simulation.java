@@ -72,7 +72,7 @@ public final class Simulation implements World {
         if (engine.events > 0) {
             throw new IllegalStateException("ingredients() must be called before the first event of the run");
         }
-        engine.fingerprint = new Fingerprint.Rolling(Fingerprint.ingredients(letters));
+        engine.fingerprint = new Fingerprint.Rolling(Fingerprint.parseIngredients(letters));
         return this;
     }
 
@@ -85,7 +85,7 @@ public final class Simulation implements World {
 
     /** Makes the run also compute a separate fingerprint for each kind of input; see {@link #apart}. */
     public Simulation ingredientsApart() {
-        engine.fingerprint.separate();
+        engine.fingerprint.trackIngredientsSeparately();
         return this;
     }
 
@@ -266,7 +266,7 @@ public final class Simulation implements World {
     public void crash(NodeId id, boolean silent) {
         SimNode node = engine.nodes.existing(id);
         if (node.up) {
-            engine.processes.end(node, silent ? "crashes silently" : "crashes", silent);
+            engine.processes.stop(node, silent ? "crashes silently" : "crashes", silent);
         }
     }
 
@@ -478,7 +478,7 @@ public final class Simulation implements World {
 
     /** Resets the message counts, so that they include only messages that are sent from now on. */
     public void restartTraffic() {
-        engine.traffic = engine.traffic.restarted();
+        engine.traffic = engine.traffic.withZeroCounts();
     }
 
     /** Returns the source of the run's choices. */

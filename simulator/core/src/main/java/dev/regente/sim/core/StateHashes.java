@@ -11,10 +11,10 @@ import java.util.TreeMap;
 
 /**
  * Adds the kernels' states to the run's fingerprint. To save time it does so only at intervals, and only for nodes that
- * have handled events since.
+ * have handled events since their state was last hashed.
  */
 final class StateHashes {
-    private static final int EVERY = 1024;
+    private static final int DEFAULT_INTERVAL = 1024;
     private static final int MAX_AT_ONCE = 128;
     /** The state fields that were added after earlier releases recorded their runs, by the name of the state. */
     private static final Map<String, Set<String>> LATER_FIELDS = Map.of(
@@ -24,53 +24,53 @@ final class StateHashes {
             Set.of(LeaseKernel.LATE_ANSWERS, LeaseKernel.AWAITS_SUCCESSOR));
 
     private final Engine engine;
-    private final Deque<SimNode> marked = new ArrayDeque<>();
-    int every = EVERY;
+    private final Deque<SimNode> changedNodes = new ArrayDeque<>();
+    int every = DEFAULT_INTERVAL;
 
     StateHashes(Engine engine) {
         this.engine = engine;
     }
 
     /** Marks a node that handles an event, so that its state is hashed again. */
-    void mark(SimNode node) {
+    void markChanged(SimNode node) {
         if (!node.needsHash) {
             node.needsHash = true;
-            marked.add(node);
+            changedNodes.add(node);
         }
     }
 
-    /** Adds a node whose {@code needsHash} is already set. */
-    void add(SimNode node) {
-        marked.add(node);
+    /** Queues a node for hashing whose {@code needsHash} is already set. */
+    void addChanged(SimNode node) {
+        changedNodes.add(node);
     }
 
-    /** Called after each event, with the number of events so far. */
-    void after(long events) {
+    /** Hashes the states of changed nodes if the interval has passed. {@code events} is the number of events so far. */
+    void afterEvent(long events) {
         if (events % every == 0) {
-            for (int i = 0; i < MAX_AT_ONCE && !marked.isEmpty(); i++) {
-                mix(marked.remove());
+            for (int i = 0; i < MAX_AT_ONCE && !changedNodes.isEmpty(); i++) {
+                hashState(changedNodes.remove());
             }
         }
     }
 
     void clear() {
-        marked.clear();
+        changedNodes.clear();
     }
 
-    /** Hashes all nodes, marked or not. */
+    /** Hashes the states of all nodes, whether or not they have changed. */
     void hashAll() {
-        marked.clear();
-        engine.nodes.all.forEach(this::mix);
+        changedNodes.clear();
+        engine.nodes.all.forEach(this::hashState);
     }
 
-    private void mix(SimNode node) {
+    private void hashState(SimNode node) {
         node.needsHash = false;
         if (!node.up || !engine.fingerprint.includes(Fingerprint.STATE)) {
             return;
         }
         for (PartHost<?> part : node.parts) {
             try {
-                engine.fingerprint.mixHashOf(Fingerprint.STATE, asRecorded(part.kernel.save()));
+                engine.fingerprint.mixHashOf(Fingerprint.STATE, removeLaterFields(part.kernel.save()));
             } catch (RuntimeException e) {
                 engine.violation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
             }
@@ -81,7 +81,7 @@ final class StateHashes {
      * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. These
      * fields follow from the events, which are hashed anyway.
      */
-    private static Value asRecorded(Value state) {
+    private static Value removeLaterFields(Value state) {
         if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
             return state;
         }

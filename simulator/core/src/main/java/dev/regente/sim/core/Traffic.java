@@ -16,16 +16,16 @@ public final class Traffic {
 
     /**
      * Returns a new set of counters, all zero, for the same message types. Messages already in transit are still
-     * counted in the old one.
+     * counted in the old set.
      */
-    Traffic restarted() {
+    Traffic withZeroCounts() {
         Traffic next = new Traffic();
-        byType.keySet().forEach(next::count);
+        byType.keySet().forEach(next::getOrCreateCount);
         return next;
     }
 
-    @SuppressWarnings("ReferenceEquality") // names are nearly always the same object; else the map finds them
-    Count count(String type) {
+    @SuppressWarnings("ReferenceEquality") // a shortcut: if the references differ, the map is consulted
+    Count getOrCreateCount(String type) {
         if (recent != null && recent.type == type) {
             return recent;
         }
@@ -40,7 +40,7 @@ public final class Traffic {
     }
 
     /** Returns the counts of the message type with the most deliveries; null if there were no messages. */
-    Count mostDelivered() {
+    Count findMostDelivered() {
         return byType.values().stream()
                 .max(Comparator.comparingLong(Count::delivered))
                 .orElse(null);

@@ -1,6 +1,6 @@
 /**
- * The simulator's engine: virtual time, network, clocks, disks and processes with faults. Every choice comes from one
- * recorded source. It depends only on the kernel contract and plain Java, and knows no algorithm.
+ * The simulator's engine: virtual time, network, clocks, disks and processes with faults. Every random choice comes
+ * from one recorded source. The engine depends only on the kernel contract and plain Java, and knows no algorithm.
  *
  * <p>Terms used in this package:
  *
@@ -12,6 +12,7 @@
  *   <li>An <i>incarnation</i> is one process of a node, from its start to its crash.
  * </ul>
  *
- * <p>This module also runs in a browser, compiled by TeaVM; {@code ArchitectureTest} rejects what that compiler lacks.
+ * <p>This module also runs in a browser, compiled by TeaVM; {@code ArchitectureTest} rejects the Java APIs that TeaVM
+ * does not support.
  */
 package dev.regente.sim.core;

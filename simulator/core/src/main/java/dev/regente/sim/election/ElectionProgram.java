@@ -31,6 +31,7 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
         return new ElectionProgram(node -> settings.apply(node).withDraining(true), removed, nomination);
     }
 
+    /** Creates the kernel that this node runs. */
     @Override
     public List<Part<?>> parts(NodeId node) {
         ElectionSettings own = settings.apply(node);

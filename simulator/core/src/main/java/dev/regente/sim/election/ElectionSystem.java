@@ -74,7 +74,7 @@ public final class ElectionSystem implements SystemUnderTest {
         return cluster.algorithm().equals(DATABASE);
     }
 
-    /** Returns the settings of a node. */
+    /** Creates the election settings of a node from the scenario. */
     public static ElectionSettings settings(Scenario scenario, NodeId node) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean hasRegister = hasRegister(cluster);
@@ -95,7 +95,7 @@ public final class ElectionSystem implements SystemUnderTest {
                     case "manual" -> PreemptionPolicy.manual();
                     default -> PreemptionPolicy.sticky();
                 };
-        // The random baseline does not rank nodes, and draws its own delays.
+        // The algorithm "random" does not rank nodes and draws its own delays, so its nominations are never staggered.
         boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.word());
         try {
             return ElectionSettings.of(
@@ -117,7 +117,7 @@ public final class ElectionSystem implements SystemUnderTest {
     }
 
     /** Returns the rules of this type that the scenario disables in {@code cluster.without}. */
-    static <E extends Enum<E>> Set<E> removed(Scenario.Cluster cluster, Class<E> type) {
+    static <E extends Enum<E>> Set<E> parseDisabledRules(Scenario.Cluster cluster, Class<E> type) {
         Set<E> rules = EnumSet.noneOf(type);
         List<String> names = Stream.of(type.getEnumConstants())
                 .map(rule -> rule.name().toLowerCase(Locale.ROOT).replace('_', '-'))

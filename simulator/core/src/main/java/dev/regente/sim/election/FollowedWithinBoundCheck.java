@@ -11,8 +11,8 @@ import dev.regente.sim.core.World;
 
 /**
  * Checks the property {@code followed-within-bound} (rule R12): once a node has been the leader for the time bound
- * without disturbances, every node with a working two-way link to it follows it in its term. This includes nodes that
- * had voted in a higher term before.
+ * without disturbances, every node with a working two-way link to the leader must accept that leader and its term. This
+ * includes nodes that had voted in a higher term before.
  */
 final class FollowedWithinBoundCheck implements Checker {
     private final DisturbanceTracker disturbances;
@@ -45,14 +45,18 @@ final class FollowedWithinBoundCheck implements Checker {
                 && ElectionChecks.leads(leader, world);
         if (settled && !node.equals(leader) && disturbances.isLinked(leader, node, world) && !follows(node, world)) {
             reported = true;
-            world.violation("followed-within-bound", node, "does not stand by " + leader + " in term " + token);
+            world.violation(
+                    "followed-within-bound",
+                    node,
+                    "does not follow the leader " + leader + " of term " + token + " within the time bound");
         }
     }
 
     private boolean follows(NodeId node, World world) {
         ElectionKernel kernel = world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
         TermRecord record = kernel.record();
-        // After a restart, a former candidate's record names the node itself as leader, but it followed nobody.
+        // After a restart, a former candidate's record names the node itself as leader, although the node has not
+        // followed any leader.
         boolean wasCandidate = kernel.acknowledgedTerm() == record.ackedTerm() && node.equals(record.ackedLeader());
         return kernel.acknowledgedTerm() >= token && !wasCandidate;
     }

@@ -8,8 +8,8 @@ import dev.regente.sim.core.World;
 /**
  * Checks the liveness property {@code leader-within-bound} (guarantee L1): if an eligible node has working two-way
  * links with a majority, and nothing disturbs the cluster, some node leads within the time bound. Unlike
- * {@code agreed-leader}, it assumes nothing about the other nodes: they may be cut off forever, in one direction or in
- * both.
+ * {@code agreed-leader}, this property assumes nothing about the other nodes: they may be cut off forever, in one
+ * direction or in both.
  */
 public final class LeaderWithinBoundCheck implements Checker {
     private final DisturbanceTracker disturbances;
@@ -43,7 +43,7 @@ public final class LeaderWithinBoundCheck implements Checker {
                     return;
                 }
             }
-            // no node could lead: check again when the bound has passed once more
+            // No node was able to lead, so check again after the bound has passed once more.
             ledNanos = now;
         }
     }

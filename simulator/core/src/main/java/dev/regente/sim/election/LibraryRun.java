@@ -59,7 +59,7 @@ final class LibraryRun implements SystemRun {
         this.hasRegister = ElectionSystem.hasRegister(cluster);
         Set<Rule> rules = new TreeSet<>(removed);
         if (!hasRegister) {
-            rules.addAll(ElectionSystem.removed(cluster, Rule.class));
+            rules.addAll(ElectionSystem.parseDisabledRules(cluster, Rule.class));
         }
         this.operator = new MemberOperator(scenario, rules.contains(Rule.ONE_VOTER_AT_A_TIME), (leader, next) -> true);
         this.hasFixedMembers = !scenario.changesMembers();
@@ -86,7 +86,7 @@ final class LibraryRun implements SystemRun {
         return new RegisterProgram(
                 node -> ElectionSystem.settings(scenario, node),
                 cluster.ids().get(cluster.ids().size() - 1),
-                ElectionSystem.removed(cluster, LeaseRule.class),
+                ElectionSystem.parseDisabledRules(cluster, LeaseRule.class),
                 Nomination.BULLY);
     }
 

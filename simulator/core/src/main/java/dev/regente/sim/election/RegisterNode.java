@@ -55,10 +55,10 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
     private long durableTicket;
     private boolean hasFailed;
     private final List<Answer> waiting = new ArrayList<>();
-    /** The holder that was published last. */
+    /** The lease holder that was last published as the leader. */
     private NodeId published;
 
-    /** Creates the register on this node. */
+    /** Creates the lease store on this node. */
     public RegisterNode(NodeId self) {
         this.self = self;
     }
@@ -71,7 +71,7 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
     @Override
     public void on(Event<ElectionMessage> event, Host<ElectionMessage> host) {
         if (event instanceof Event.Started<ElectionMessage> start) {
-            started(start.restored(), start.identity(), host);
+            onStarted(start.restored(), start.identity(), host);
         } else if (event instanceof Event.Received<ElectionMessage> received
                 && received.message().body() instanceof ChangeRow change
                 && !hasFailed
@@ -84,14 +84,14 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
             lastTicket = host.persist(STORE, row.toValue());
         } else if (event instanceof Event.Durable<ElectionMessage> durable) {
             durableTicket = durable.ticket();
-            answer(host);
+            sendDurableAnswers(host);
         } else if (event instanceof Event.PersistFailed<ElectionMessage>) {
             hasFailed = true;
             waiting.clear();
         }
     }
 
-    private void started(Restored restored, long ownIdentity, Host<ElectionMessage> host) {
+    private void onStarted(Restored restored, long ownIdentity, Host<ElectionMessage> host) {
         identity = ownIdentity;
         row = restored.last(STORE).map(RegisterRow::fromValue).orElse(RegisterRow.FIRST);
         publishHolder(host);
@@ -103,10 +103,10 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
             lastTicket = host.persist(STORE, row.toValue());
         }
         waiting.add(new Answer(lastTicket, from, change.request(), row));
-        answer(host);
+        sendDurableAnswers(host);
     }
 
-    private void answer(Host<ElectionMessage> host) {
+    private void sendDurableAnswers(Host<ElectionMessage> host) {
         while (!waiting.isEmpty() && waiting.get(0).ticket() <= durableTicket) {
             Answer next = waiting.remove(0);
             host.send(next.to(), new ElectionMessage(identity, 1, new RowAnswer(next.request(), next.row())));
@@ -127,15 +127,15 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
 
     @Override
     public Value save() {
-        return StateFields.save("register-node", this::fields);
+        return StateFields.save("register-node", this::saveOrRestoreFields);
     }
 
     @Override
     public void restore(Value state) {
-        StateFields.restore(state, this::fields);
+        StateFields.restore(state, this::saveOrRestoreFields);
     }
 
-    private void fields(StateFields state) {
+    private void saveOrRestoreFields(StateFields state) {
         row = state.value("row", row, RegisterRow::toValue, RegisterRow::fromValue);
         identity = state.number("identity", identity);
         lastTicket = state.number("lastTicket", lastTicket);

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Checks the property {@code one-leader-once-connected} (rule R15): if two leaders can reach each other, and one has
- * the other in its membership, one of them must stop leading within the time bound. Unlike the other properties, it is
- * guaranteed even after a node with an old or empty disk has formed a majority alone.
+ * the other in its membership, one of them must stop leading within the time bound. Unlike the other properties, this
+ * property is guaranteed even after a node with an old or empty disk has formed a majority alone.
  */
 final class SplitBrainCheck implements Checker {
     private final long boundNanos;
@@ -26,7 +26,7 @@ final class SplitBrainCheck implements Checker {
 
     @Override
     public void after(Occurrence occurrence, World world) {
-        List<NodeId> now = connectedLeaders(world);
+        List<NodeId> now = findConnectedLeaders(world);
         if (!now.equals(leaders)) {
             leaders = now;
             sinceNanos = world.now();
@@ -36,7 +36,7 @@ final class SplitBrainCheck implements Checker {
         }
     }
 
-    private static List<NodeId> connectedLeaders(World world) {
+    private static List<NodeId> findConnectedLeaders(World world) {
         for (NodeId node : world.nodes()) {
             if (!ElectionChecks.leads(node, world)) {
                 continue;

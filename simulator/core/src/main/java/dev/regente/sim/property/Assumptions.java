@@ -29,10 +29,10 @@ public final class Assumptions implements Checker {
         detectorMayErr = !detector.oracle() || detector.kind() == Detector.Kind.EVENTUALLY_PERFECT;
         Conditions.Network network = scenario.network();
         long quarter = scenario.cluster().timeoutNanos() / 4;
-        if (longest(network, Latency::longestNanos) > quarter) {
+        if (maxLatencyNanos(network, Latency::longestNanos) > quarter) {
             markBroken(Assumption.SYNCHRONY, "messages may take longer than a quarter of the timeout");
         }
-        long roundTrip = 2 * longest(network, Latency::p99Nanos);
+        long roundTrip = 2 * maxLatencyNanos(network, Latency::p99Nanos);
         if (scenario.cluster().algorithm().equals("database")) {
             if (roundTrip + scenario.storage().sync().p99Nanos()
                     > scenario.cluster().leaseNanos() / 4) {
@@ -70,7 +70,10 @@ public final class Assumptions implements Checker {
         }
     }
 
-    /** Checks the timing assumptions that the liveness guarantee L1 makes for an election by majority. */
+    /**
+     * Checks the timing assumptions under which an election by majority is guaranteed to produce a leader (guarantee
+     * L1).
+     */
     private void checkMajorityTimes(Scenario scenario, long answeredNanos) {
         Scenario.Cluster cluster = scenario.cluster();
         if (answeredNanos > cluster.timeoutNanos()) {
@@ -86,7 +89,7 @@ public final class Assumptions implements Checker {
         }
     }
 
-    private static long longest(Conditions.Network network, ToLongFunction<Latency> what) {
+    private static long maxLatencyNanos(Conditions.Network network, ToLongFunction<Latency> what) {
         return network.latencies().stream().mapToLong(what).max().orElseThrow();
     }
 
@@ -145,7 +148,10 @@ public final class Assumptions implements Checker {
         broken.putIfAbsent(assumption, why);
     }
 
-    /** Describes why one of these assumptions is broken; null if all hold. */
+    /**
+     * Returns the name of the first broken assumption in {@code assumed} together with the reason, or null if all of
+     * them hold.
+     */
     public String firstBroken(Set<Assumption> assumed) {
         for (Map.Entry<Assumption, String> each : broken.entrySet()) {
             if (assumed.contains(each.getKey())) {

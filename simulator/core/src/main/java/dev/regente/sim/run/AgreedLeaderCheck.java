@@ -31,7 +31,8 @@ final class AgreedLeaderCheck implements Checker {
         long faultEnd = lastFaultEnd.getAsLong();
         long boundNanos = bound.getAsLong();
         if (o.kind() == Occurrence.Kind.STARTED && world.now() == agreedAfter) {
-            agreedAfter = -1; // the last fault ends with this start: the new process must agree too
+            // The last fault ends with this process start, so the new process must also agree on the leader.
+            agreedAfter = -1;
         }
         if (boundNanos == 0 || decided || world.now() < faultEnd || agreedAfter == faultEnd) {
             return;

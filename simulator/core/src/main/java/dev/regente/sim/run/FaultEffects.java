@@ -33,8 +33,8 @@ final class FaultEffects {
     /**
      * Creates the effects for one run.
      *
-     * @param onLaterEnd is called with the time of each message that a fault affects, because that time is not known in
-     *     advance and may postpone the end of the last fault
+     * @param onLaterEnd a callback that receives the time of each message that a fault affects, because that time is
+     *     not known in advance and may postpone the end of the last fault
      */
     FaultEffects(Simulation simulation, SystemRun system, Assumptions assumptions, LongConsumer onLaterEnd) {
         this.simulation = simulation;
@@ -57,13 +57,14 @@ final class FaultEffects {
         boolean ofDownNodes = fault instanceof Fault.Restart || fault instanceof Fault.Wipe;
         boolean ofAnyNode = fault instanceof Fault.Restore || fault instanceof Fault.DriftClock;
         Predicate<NodeId> possible = id -> ofAnyNode || simulation.isUp(id) != ofDownNodes;
-        List<NodeId> nodes = targets(fault.target(), possible, choices);
+        List<NodeId> nodes = resolveTargets(fault.target(), possible, choices);
         boolean waits = !nodes.isEmpty() && (fault instanceof Fault.SlowNode || fault instanceof Fault.SlowDisk);
-        String missed = waits || nodes.stream().anyMatch(possible) ? null : missedReason(fault.target(), ofDownNodes);
+        String missed =
+                waits || nodes.stream().anyMatch(possible) ? null : explainMissingTarget(fault.target(), ofDownNodes);
         if (ofDownNodes) {
             applyToDownNodes(fault, nodes);
         } else if (fault instanceof Fault.Restore restore) {
-            restore(restore, nodes);
+            restoreDisks(restore, nodes);
         } else if (fault instanceof Fault.DriftClock drift) {
             assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock drifts more than the others");
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
@@ -73,7 +74,7 @@ final class FaultEffects {
         return missed;
     }
 
-    private String missedReason(Target target, boolean ofDownNodes) {
+    private String explainMissingTarget(Target target, boolean ofDownNodes) {
         String what = target == Target.Then.LEADER && leader().isEmpty()
                 ? "there was no leader"
                 : "none of its target nodes was " + (ofDownNodes ? "down" : "running");
@@ -92,7 +93,7 @@ final class FaultEffects {
         }
     }
 
-    private void restore(Fault.Restore restore, List<NodeId> nodes) {
+    private void restoreDisks(Fault.Restore restore, List<NodeId> nodes) {
         lostDisks.recordRestore(nodes, simulation);
         if (restore.silent()) {
             assumptions.markBroken(
@@ -125,10 +126,10 @@ final class FaultEffects {
             long end = simulation.now() + lasting;
             nodes.forEach(id -> flap(id, flap, end));
         } else if (fault instanceof Fault.SlowDisk slow) {
-            slow(nodes, slow.byNanos(), lasting, simulation::slowDisk);
+            slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowDisk);
         } else if (fault instanceof Fault.SlowNode slow) {
             assumptions.markBroken(Assumption.SYNCHRONY, "a node was slow");
-            slow(nodes, slow.byNanos(), lasting, simulation::slowNode);
+            slowDownTemporarily(nodes, slow.byNanos(), lasting, simulation::slowNode);
         } else if (fault instanceof Fault.Elect) {
             assumptions.markBroken(Assumption.ONE_STARTER, "a node starts another election");
             nodes.forEach(id -> simulation.askNow(id, LeaderView.PART, new ClassicRing.Start()));
@@ -139,7 +140,7 @@ final class FaultEffects {
         }
     }
 
-    private void slow(List<NodeId> nodes, long byNanos, long lasting, BiConsumer<NodeId, Long> change) {
+    private void slowDownTemporarily(List<NodeId> nodes, long byNanos, long lasting, BiConsumer<NodeId, Long> change) {
         nodes.forEach(id -> change.accept(id, byNanos));
         scheduleAfter(lasting, () -> nodes.forEach(id -> change.accept(id, 0L)));
     }
@@ -153,7 +154,7 @@ final class FaultEffects {
             simulation.partition(partition.groups(), partition.silent());
             scheduleUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
         } else if (fault instanceof Fault.Cut cut) {
-            cut(cut.links(), cut.silent(), lasting);
+            cutLinks(cut.links(), cut.silent(), lasting);
         } else if (fault instanceof Fault.Heal) {
             healCount++;
             simulation.healAll();
@@ -174,7 +175,7 @@ final class FaultEffects {
         }
     }
 
-    private void cut(LinkPattern links, boolean silent, long forNanos) {
+    private void cutLinks(LinkPattern links, boolean silent, long forNanos) {
         List<NodeId[]> cuts = new ArrayList<>();
         for (NodeId from : simulation.nodes()) {
             for (NodeId to : simulation.nodes()) {
@@ -190,7 +191,7 @@ final class FaultEffects {
     private void flap(Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
-            cut(flap.links(), false, Math.min(left, flap.downNanos()));
+            cutLinks(flap.links(), false, Math.min(left, flap.downNanos()));
             scheduleAfter(flap.downNanos() + flap.upNanos(), () -> flap(flap, end));
         }
     }
@@ -204,7 +205,7 @@ final class FaultEffects {
         }
     }
 
-    /** Returns the present leader, as the system sees it. */
+    /** Returns the current leader according to the simulated system. */
     Optional<NodeId> leader() {
         return system.leader(simulation);
     }
@@ -229,7 +230,7 @@ final class FaultEffects {
         }
     }
 
-    private List<NodeId> targets(Target target, Predicate<NodeId> possible, Choices.Stream choices) {
+    private List<NodeId> resolveTargets(Target target, Predicate<NodeId> possible, Choices.Stream choices) {
         if (target instanceof Target.Ids ids) {
             return ids.ids();
         } else if (target == Target.Then.LEADER) {

@@ -8,9 +8,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A handle for adding faults to a run in progress, so that they can react to what happens in the run.
+ * A handle for adding faults to a run in progress, so that the caller can choose faults based on what has happened so
+ * far.
  *
- * @param leader returns the current leader, as the system sees it
- * @param schedule schedules a fault; its time must be in the future, and its target a list of ids or all nodes
+ * @param leader supplies the current leader according to the simulated system
+ * @param schedule schedules a fault. The fault's time must be in the future, and its target must be a list of ids or
+ *     all nodes
  */
 public record LiveFaults(Simulation simulation, Supplier<Optional<NodeId>> leader, Consumer<Fault> schedule) {}

@@ -191,7 +191,9 @@ public final class ScenarioRun {
                 purposes,
                 report,
                 run.expectations.results(simulation),
-                simulation.violations().isEmpty() ? run.scheduledFaults.missed(scenario.untilNanos()) : List.of(),
+                simulation.violations().isEmpty()
+                        ? run.scheduledFaults.findMissedFaults(scenario.untilNanos())
+                        : List.of(),
                 run.choices);
     }
 

@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Applies the faults of a scenario: at their scheduled times, when their conditions become true, or at random. The i-th
- * fault draws from the stream {@code fault/i}.
+ * fault takes its random choices from the stream named {@code fault/i}.
  */
 final class ScheduledFaults implements Checker {
     private static final class ConditionalFault {
@@ -30,7 +30,7 @@ final class ScheduledFaults implements Checker {
             this.choices = choices;
         }
 
-        String reason(long endNanos) {
+        String explainWhyMissed(long endNanos) {
             if (count >= fault.nth()) {
                 return "the run ended at " + Units.duration(endNanos) + " (until), before the fault was due";
             }
@@ -60,13 +60,13 @@ final class ScheduledFaults implements Checker {
         lastFaultNanos = Math.max(lastFaultNanos, nanos);
     }
 
-    /** Returns the random faults so far, each as a scheduled fault. */
+    /** Returns the random faults that have happened so far, each converted to a fault with a fixed time. */
     List<Fault> randomFaults() {
         return List.copyOf(randomFaults);
     }
 
     /** Returns the faults that did not happen in a run that ended at this moment. */
-    List<MissedFault> missed(long endNanos) {
+    List<MissedFault> findMissedFaults(long endNanos) {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {
             if (fault.atNanos() > endNanos) {
@@ -75,7 +75,7 @@ final class ScheduledFaults implements Checker {
         }
         for (ConditionalFault each : conditional) {
             if (!each.happened) {
-                missed.add(new MissedFault(each.fault, each.reason(endNanos)));
+                missed.add(new MissedFault(each.fault, each.explainWhyMissed(endNanos)));
             }
         }
         return missed;
@@ -87,7 +87,7 @@ final class ScheduledFaults implements Checker {
     }
 
     void schedule(List<Fault> faults) {
-        if (faults.stream().anyMatch(ScheduledFaults::returnsDisks)) {
+        if (faults.stream().anyMatch(ScheduledFaults::restoresDisks)) {
             simulation.keepDiskHistory();
         }
         for (int i = 0; i < faults.size(); i++) {
@@ -108,8 +108,9 @@ final class ScheduledFaults implements Checker {
             timed.add(fault);
             if (fault instanceof Fault.Every every) {
                 new RandomFaults(simulation, effects, every, choices, randomFaults::add).schedule();
-            } else if (fault.atNanos() == 0 && hitsMessages(fault)) {
-                apply(fault, fault, choices); // before the nodes start and send messages
+            } else if (fault.atNanos() == 0 && affectsMessages(fault)) {
+                // Apply the fault at once, before the nodes start and send their first messages.
+                apply(fault, fault, choices);
             } else {
                 simulation.at(fault.atNanos(), s -> apply(fault, fault, choices));
             }
@@ -133,14 +134,14 @@ final class ScheduledFaults implements Checker {
         }
     }
 
-    private static boolean returnsDisks(Fault fault) {
+    private static boolean restoresDisks(Fault fault) {
         return fault instanceof Fault.Restore
-                || (fault instanceof Fault.When when && returnsDisks(when.then()))
-                || (fault instanceof Fault.Drawn drawn && returnsDisks(drawn.then()))
+                || (fault instanceof Fault.When when && restoresDisks(when.then()))
+                || (fault instanceof Fault.Drawn drawn && restoresDisks(drawn.then()))
                 || (fault instanceof Fault.Every every && every.pick().containsKey(Fault.Chaos.DISK_RETURN));
     }
 
-    private static boolean hitsMessages(Fault fault) {
+    private static boolean affectsMessages(Fault fault) {
         return fault instanceof Fault.Match || fault instanceof Fault.Clog || fault instanceof Fault.SlowLink;
     }
 
@@ -152,7 +153,7 @@ final class ScheduledFaults implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         for (int i = 0; i < conditional.size(); i++) {
-            check(conditional.get(i), world);
+            scheduleIfConditionMet(conditional.get(i), world);
         }
     }
 
@@ -160,7 +161,7 @@ final class ScheduledFaults implements Checker {
      * Schedules the fault once its condition has become true the required number of times. Only a change from false to
      * true counts.
      */
-    private void check(ConditionalFault each, World world) {
+    private void scheduleIfConditionMet(ConditionalFault each, World world) {
         boolean now = propositions.holds(each.fault.what(), world);
         if (now && !each.heldBefore && ++each.count == each.fault.nth()) {
             Fault then = each.fault.then();

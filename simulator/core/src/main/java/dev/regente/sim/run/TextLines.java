@@ -17,7 +17,7 @@ public final class TextLines {
         return next < lines.size() && (lines.get(next) + " ").startsWith(key + " ");
     }
 
-    /** Reads the next line, which must begin with this key; returns the rest of it. */
+    /** Consumes the next line, which must begin with {@code key}, and returns the text after the key. */
     public String value(String key) {
         next++;
         if (next > lines.size() || !(lines.get(next - 1) + " ").startsWith(key + " ")) {
@@ -26,7 +26,7 @@ public final class TextLines {
         return lines.get(next - 1).substring(key.length()).stripLeading();
     }
 
-    /** Reads the next line, which must have this key and a number. */
+    /** Consumes the next line, which must consist of {@code key} and a number, and returns the number. */
     public int count(String key) {
         return number(value(key));
     }
@@ -40,7 +40,7 @@ public final class TextLines {
         }
     }
 
-    /** Reads this many lines. */
+    /** Consumes and returns the next {@code size} lines. */
     public List<String> block(int size) {
         if (size < 0 || size > lines.size() - next) {
             throw error("expected " + size + " more lines, but only " + (lines.size() - next) + " follow");
@@ -49,11 +49,12 @@ public final class TextLines {
         return lines.subList(next - size, next);
     }
 
-    /** Reads all remaining lines. */
+    /** Consumes and returns all remaining lines. */
     public List<String> rest() {
         return block(lines.size() - next);
     }
 
+    /** Creates an exception whose message names the line that was read last. */
     IllegalArgumentException error(String what) {
         return new IllegalArgumentException("line " + next + ": " + what);
     }

@@ -21,7 +21,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
 
     /** The values of the keys, in their order. */
     record Values(Iterator<Object> values) {
-        /** Returns the next value; its type is that of its key. */
+        /** Returns the next value, cast to the type that its key declares. */
         @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
         <T> T next() {
             return (T) values.next();

@@ -12,16 +12,16 @@ public interface DataFiles {
     /**
      * Reads measured durations, in nanoseconds.
      *
-     * @param column the name or number of the column; null if there is only one
+     * @param column the name or number of the column; null if the file has only one column
      * @param unit the unit of the numbers; null if the file states the unit
-     * @throws ScenarioException if there are none; the message names file and line
+     * @throws ScenarioException if the file has no valid entries; the message names the file and the line
      */
     List<Long> times(String file, String column, String unit);
 
     /**
      * Reads links between nodes.
      *
-     * @throws ScenarioException if there are none; the message names file and line
+     * @throws ScenarioException if the file has no valid entries; the message names the file and the line
      */
     List<Topology.Link> links(String file);
 }

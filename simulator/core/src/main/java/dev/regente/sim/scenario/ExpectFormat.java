@@ -37,24 +37,24 @@ final class ExpectFormat {
 
     private static final BlockFormat<Expect.Goals> GOALS = new BlockFormat<>(
             "expect",
-            v -> new Expect.Goals(v.next(), v.next(), v.next(), v.next(), v.next(), holdsAt(v.next())),
+            v -> new Expect.Goals(v.next(), v.next(), v.next(), v.next(), v.next(), flattenHoldsAt(v.next())),
             List.of(
                     KeyFormat.optional("always", ValueFormats.PROPERTIES, List.of(), Expect.Goals::always),
                     KeyFormat.optional("eventually", EVENTUALLY, List.of(), Expect.Goals::eventually),
                     KeyFormat.optional("leads-to", LEADS_TO.lines(), List.of(), Expect.Goals::leadsTo),
                     KeyFormat.optional("sometimes", ValueFormats.PROPERTIES, List.of(), Expect.Goals::sometimes),
                     KeyFormat.optional("leader-at", LEADER_AT, List.of(), Expect.Goals::leaderAt),
-                    KeyFormat.optional("holds-at", HOLDS_AT, List.of(), ExpectFormat::byMoment)));
+                    KeyFormat.optional("holds-at", HOLDS_AT, List.of(), ExpectFormat::groupHoldsAtByTime)));
 
     /** The whole section: goals for all safety levels, and optional further goals for each level. */
-    static final ValueFormat<Expect> EXPECT = expect().inLines();
+    static final ValueFormat<Expect> EXPECT = createExpectBlock().inLines();
 
     private ExpectFormat() {}
 
-    private static BlockFormat<Expect> expect() {
+    private static BlockFormat<Expect> createExpectBlock() {
         List<String> levels = List.of("classic", "leased", "tokens");
         List<KeyFormat<? super Expect, ?>> keys = new ArrayList<>();
-        GOALS.keys().forEach(key -> keys.add(key.in(Expect::goals)));
+        GOALS.keys().forEach(key -> keys.add(key.nestedIn(Expect::goals)));
         levels.forEach(level -> keys.add(KeyFormat.<Expect, Expect.Goals>optional(
                 level, GOALS.inLines(), null, expect -> expect.byLevel().get(level))));
         return new BlockFormat<>(
@@ -69,13 +69,13 @@ final class ExpectFormat {
                 keys);
     }
 
-    private static List<Expect.HoldsAt> holdsAt(List<Map.Entry<Long, List<Proposition>>> moments) {
+    private static List<Expect.HoldsAt> flattenHoldsAt(List<Map.Entry<Long, List<Proposition>>> moments) {
         return moments.stream()
                 .flatMap(each -> each.getValue().stream().map(what -> new Expect.HoldsAt(each.getKey(), what)))
                 .toList();
     }
 
-    private static List<Map.Entry<Long, List<Proposition>>> byMoment(Expect.Goals goals) {
+    private static List<Map.Entry<Long, List<Proposition>>> groupHoldsAtByTime(Expect.Goals goals) {
         TreeMap<Long, List<Proposition>> moments = new TreeMap<>();
         goals.holdsAt().forEach(each -> moments.computeIfAbsent(each.atNanos(), at -> new ArrayList<>())
                 .add(each.what()));

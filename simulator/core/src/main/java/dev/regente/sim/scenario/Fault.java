@@ -17,7 +17,10 @@ import java.util.TreeMap;
  */
 public sealed interface Fault {
 
-    /** Returns the moment in nanoseconds; inside a {@link When}, the delay after its condition came true. */
+    /**
+     * Returns the time of the fault in nanoseconds. For a fault inside a {@link When}, returns the delay after the
+     * condition has come true.
+     */
     long atNanos();
 
     /** Returns the duration; 0 for a momentary fault and for one that does not end by itself. */
@@ -35,7 +38,10 @@ public sealed interface Fault {
         return null;
     }
 
-    /** Returns the end, as far as it is known before the run; {@link #atNanos} if the fault does not end by itself. */
+    /**
+     * Returns the time at which the fault ends, as far as it is known before the run, or {@link #atNanos} if the fault
+     * does not end by itself.
+     */
     default long endNanos() {
         return atNanos() + forNanos();
     }
@@ -60,14 +66,14 @@ public sealed interface Fault {
     /**
      * Processes crash, and restart after the given time.
      *
-     * @param silent as after a power cut: no connection is closed
+     * @param silent whether the crash leaves the process's connections open, as a power cut does
      */
     record Crash(long atNanos, Target target, boolean silent, long forNanos) implements Fault {}
 
     /**
      * Processes start on nodes that are down.
      *
-     * @param as the node whose id they use instead of their own; null for their own
+     * @param as the id of another node under which the process starts, or null to start it under its own id
      */
     record Restart(long atNanos, Target target, NodeId as) implements Fault {
         /** Creates a restart of processes under their own ids. */
@@ -106,7 +112,7 @@ public sealed interface Fault {
     /** Processes and their clocks are paused. */
     record Suspend(long atNanos, Target target, long forNanos) implements Fault {}
 
-    /** Processes take this long for every event. */
+    /** Processes take {@code byNanos} to handle each event. */
     record SlowNode(long atNanos, Target target, long byNanos, long forNanos) implements Fault {}
 
     /** A node or link fails and recovers repeatedly, and is working at the end. */
@@ -128,21 +134,24 @@ public sealed interface Fault {
     record FailDisk(long atNanos, Target target) implements Fault {}
 
     /**
-     * The lease record on this node is deleted, as a Kubernetes Lease can be. Its highest token survives, and its
-     * holder is unknown.
+     * The lease record on this node is deleted, as a Kubernetes Lease can be. The highest fencing token is kept, but
+     * the store no longer knows who holds the lease.
      */
     record DeleteRecord(long atNanos, Target target) implements Fault {}
 
     /** Clocks are set forward. */
     record JumpClock(long atNanos, Target target, long byNanos) implements Fault {}
 
-    /** Clocks run at another rate from then on: faster by these parts per billion; slower if negative. */
+    /**
+     * Clocks run faster by {@code byPpb} parts per billion from the time of the fault, or slower if the value is
+     * negative.
+     */
     record DriftClock(long atNanos, Target target, long byPpb) implements Fault {}
 
     /**
      * A network partition: no message passes between different groups.
      *
-     * @param healNanos the moment at which it ends (not a duration); 0 for never
+     * @param healNanos the time at which the partition ends (not a duration), or 0 if it never ends
      * @param silent whether all connections stay open; otherwise each end may see its connection close
      */
     record Partition(long atNanos, List<List<NodeId>> groups, long healNanos, boolean silent) implements Fault {
@@ -188,8 +197,8 @@ public sealed interface Fault {
     record FlapLink(long atNanos, LinkPattern links, long upNanos, long downNanos, long forNanos) implements Flap {}
 
     /**
-     * An operator changes the voters of the running cluster to these, one node at a time. At time 0 it sets the
-     * initially configured voters instead; the other nodes are observers until they become voters.
+     * An operator changes the voters of the running cluster to {@code voters}, one node at a time. At time 0 this fault
+     * sets the initially configured voters instead; the other nodes are observers until they become voters.
      */
     record Members(long atNanos, List<NodeId> voters) implements Fault {
         /** Rejects an empty list of voters. */
@@ -228,7 +237,7 @@ public sealed interface Fault {
      * Drops, delays, duplicates, holds or corrupts the messages that match a pattern, counted from the time of the
      * fault.
      *
-     * @param nth which matching message is affected, from 1; 0 for all
+     * @param nth which matching message is affected, counted from 1, or 0 if all are affected
      * @param byNanos the delay, for {@code DELAY}
      */
     record Match(long atNanos, MessagePattern messages, int nth, Action action, long byNanos, long forNanos)
@@ -251,7 +260,7 @@ public sealed interface Fault {
      * A fault that happens once, when a condition comes true.
      *
      * @param what the condition
-     * @param nth how many times it must come true, from 1
+     * @param nth how many times the condition must come true; at least 1
      * @param then the fault; its time is the delay after the condition becomes true
      */
     record When(Proposition what, int nth, Fault then) implements Fault {
@@ -272,7 +281,7 @@ public sealed interface Fault {
      * A fault at a random time within a range. A fixed time would always fall on the same point of the heartbeat
      * interval.
      *
-     * @param then the fault; its own moment is 0
+     * @param then the fault to apply; its own time is 0
      */
     record Drawn(long fromNanos, long toNanos, Fault then) implements Fault {
         @Override
@@ -329,10 +338,10 @@ public sealed interface Fault {
      * Random faults, which are all healed at the end.
      *
      * @param interval the time between two faults
-     * @param pick the kinds, with their weights
+     * @param pick the kinds of faults to pick from, with their weights
      * @param lasting the duration of a fault
      * @param swarm whether each run leaves out a random subset of the kinds
-     * @param untilNanos the end, when all is healed
+     * @param untilNanos the time at which the random faults stop and all of them are healed
      */
     record Every(
             long atNanos,

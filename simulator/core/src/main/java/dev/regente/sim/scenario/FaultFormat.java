@@ -60,7 +60,7 @@ final class FaultFormat {
                     "30s ago",
                     "[0-9.]+(ns|us|ms|s|m|h) +ago",
                     "the age of the restored copy must be written like 30s ago, not \"{}\"")
-            .as(text -> ValueFormats.positiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
+            .as(text -> ValueFormats.parsePositiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
     private static final ValueFormat<Long> RATE = ValueFormat.text(
                     "-5%", "-?[0-9.]+(%|ppm|ppb)|0", "the clock drift must be between -50% and 50%, not \"{}\"")
             .as(FaultFormat::parseDrift, ppb -> (ppb < 0 ? "-" : "") + Units.share(Math.abs(ppb)));
@@ -82,17 +82,18 @@ final class FaultFormat {
             .as(text -> Fault.Chaos.valueOf(toConstantName(text)), Object::toString);
     private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> WEIGHTS = ValueFormat.entries(
                     CHAOS, ValueFormats.COUNT, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
-            .as(FaultFormat::weights, weights -> List.copyOf(weights.entrySet()));
+            .as(FaultFormat::toWeightMap, weights -> List.copyOf(weights.entrySet()));
     private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> PICK = WEIGHTS.or(
                     "all",
-                    weights(Stream.of(Fault.Chaos.values())
+                    toWeightMap(Stream.of(Fault.Chaos.values())
                             .map(kind -> Map.entry(kind, 1))
                             .toList()))
             .writtenAs(WEIGHTS.write())
             .withErrorMessage(
                     "pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
 
-    private static final KeyFormat<Fault, Long> AT = KeyFormat.written("at", ValueFormats.TIME, 0L, Fault::atNanos);
+    private static final KeyFormat<Fault, Long> AT =
+            KeyFormat.alwaysWritten("at", ValueFormats.TIME, 0L, Fault::atNanos);
     private static final KeyFormat<Fault, Long> FOR =
             KeyFormat.optional("for", ValueFormats.DURATION, 0L, Fault::forNanos);
     private static final KeyFormat<Fault, Long> FOR_REQUIRED =
@@ -102,7 +103,7 @@ final class FaultFormat {
      * The format of one kind of fault. Its first key is the time; its second key is the action, whose value is the
      * target.
      */
-    private record Kind<F extends Fault>(Class<F> type, BlockFormat<F> block) {
+    private record FaultKindFormat<F extends Fault>(Class<F> type, BlockFormat<F> block) {
         String name() {
             return block.names().get(1);
         }
@@ -112,29 +113,34 @@ final class FaultFormat {
         }
     }
 
-    private static final List<Kind<?>> KINDS = List.of(
-            kind(Fault.Crash.class, Fault.Crash::new, nodes("crash"), silent(Fault.Crash::silent), FOR),
-            kind(
+    private static final List<FaultKindFormat<?>> KINDS = List.of(
+            defineKind(Fault.Crash.class, Fault.Crash::new, targetKey("crash"), silentKey(Fault.Crash::silent), FOR),
+            defineKind(
                     Fault.Restart.class,
-                    FaultFormat::restart,
-                    nodes("restart"),
+                    FaultFormat::createRestart,
+                    targetKey("restart"),
                     KeyFormat.optional("as", ValueFormats.ID, null, Fault.Restart::as)),
-            kind(Fault.Elect.class, Fault.Elect::new, nodes("elect")),
-            kind(Fault.Wipe.class, Fault.Wipe::new, nodes("wipe")),
-            kind(
+            defineKind(Fault.Elect.class, Fault.Elect::new, targetKey("elect")),
+            defineKind(Fault.Wipe.class, Fault.Wipe::new, targetKey("wipe")),
+            defineKind(
                     Fault.Restore.class,
                     Fault.Restore::new,
-                    nodes("restore"),
+                    targetKey("restore"),
                     KeyFormat.required("to", AGE, Fault.Restore::agoNanos),
-                    silent(Fault.Restore::silent)),
-            kind(Fault.Pause.class, Fault.Pause::new, nodes("pause"), FOR_REQUIRED),
-            kind(Fault.Suspend.class, Fault.Suspend::new, nodes("suspend"), FOR_REQUIRED),
-            kind(Fault.SlowNode.class, Fault.SlowNode::new, nodes("slow-node"), by(Fault.SlowNode::byNanos), FOR),
-            new Kind<>(
+                    silentKey(Fault.Restore::silent)),
+            defineKind(Fault.Pause.class, Fault.Pause::new, targetKey("pause"), FOR_REQUIRED),
+            defineKind(Fault.Suspend.class, Fault.Suspend::new, targetKey("suspend"), FOR_REQUIRED),
+            defineKind(
+                    Fault.SlowNode.class,
+                    Fault.SlowNode::new,
+                    targetKey("slow-node"),
+                    amountKey(Fault.SlowNode::byNanos),
+                    FOR),
+            new FaultKindFormat<>(
                     Fault.Partition.class,
                     new BlockFormat<Fault.Partition>(
                             "fault",
-                            v -> partition(v.next(), v.next(), v.next(), v.next(), v.next()),
+                            v -> createPartition(v.next(), v.next(), v.next(), v.next(), v.next()),
                             List.of(
                                     AT,
                                     KeyFormat.required("partition", ValueFormats.IDS.list(), Fault.Partition::groups),
@@ -144,28 +150,33 @@ final class FaultFormat {
                                             0L,
                                             it -> it.forNanos() == 0 ? 0 : it.healNanos()),
                                     FOR,
-                                    silent(Fault.Partition::silent)))),
-            kind(
+                                    silentKey(Fault.Partition::silent)))),
+            defineKind(
                     Fault.Cut.class,
                     (at, links, lasting, silent) -> new Fault.Cut(at, links, lasting, silent),
-                    links("cut"),
+                    linksKey("cut"),
                     FOR,
-                    silent(Fault.Cut::silent)),
-            kind(
+                    silentKey(Fault.Cut::silent)),
+            defineKind(
                     Fault.Members.class,
                     Fault.Members::new,
                     KeyFormat.required("members", ValueFormats.IDS, Fault.Members::voters)),
-            kind(
+            defineKind(
                     Fault.Heal.class,
                     (at, all) -> new Fault.Heal(at),
                     KeyFormat.required("heal", EVERYTHING, heal -> "all")),
-            kind(Fault.Clog.class, Fault.Clog::new, links("clog"), FOR_REQUIRED),
-            kind(Fault.SlowLink.class, Fault.SlowLink::new, links("slow-link"), by(Fault.SlowLink::byNanos), FOR),
-            new Kind<>(
+            defineKind(Fault.Clog.class, Fault.Clog::new, linksKey("clog"), FOR_REQUIRED),
+            defineKind(
+                    Fault.SlowLink.class,
+                    Fault.SlowLink::new,
+                    linksKey("slow-link"),
+                    amountKey(Fault.SlowLink::byNanos),
+                    FOR),
+            new FaultKindFormat<>(
                     Fault.Flap.class,
                     new BlockFormat<>(
                             "fault",
-                            FaultFormat::flap,
+                            FaultFormat::createFlap,
                             List.of(
                                     AT,
                                     KeyFormat.required(
@@ -173,40 +184,49 @@ final class FaultFormat {
                                     KeyFormat.required("up", ValueFormats.DURATION, Fault.Flap::upNanos),
                                     KeyFormat.required("down", ValueFormats.DURATION, Fault.Flap::downNanos),
                                     FOR_REQUIRED))),
-            kind(Fault.SlowDisk.class, Fault.SlowDisk::new, nodes("slow-disk"), by(Fault.SlowDisk::byNanos), FOR),
-            kind(Fault.FailDisk.class, Fault.FailDisk::new, nodes("fail-disk")),
-            kind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, nodes("delete-record")),
-            kind(Fault.JumpClock.class, Fault.JumpClock::new, nodes("jump-clock"), by(Fault.JumpClock::byNanos)),
-            kind(
+            defineKind(
+                    Fault.SlowDisk.class,
+                    Fault.SlowDisk::new,
+                    targetKey("slow-disk"),
+                    amountKey(Fault.SlowDisk::byNanos),
+                    FOR),
+            defineKind(Fault.FailDisk.class, Fault.FailDisk::new, targetKey("fail-disk")),
+            defineKind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, targetKey("delete-record")),
+            defineKind(
+                    Fault.JumpClock.class,
+                    Fault.JumpClock::new,
+                    targetKey("jump-clock"),
+                    amountKey(Fault.JumpClock::byNanos)),
+            defineKind(
                     Fault.DriftClock.class,
                     Fault.DriftClock::new,
-                    nodes("drift-clock"),
+                    targetKey("drift-clock"),
                     KeyFormat.required("by", RATE, Fault.DriftClock::byPpb)),
-            new Kind<>(
+            new FaultKindFormat<>(
                     Fault.Match.class,
                     new BlockFormat<>(
                             "fault",
-                            FaultFormat::match,
+                            FaultFormat::createMatch,
                             List.of(
                                     AT,
                                     KeyFormat.required("match", MESSAGE, Fault.Match::messages),
                                     KeyFormat.optional("nth", ValueFormats.COUNT, 0, Fault.Match::nth),
                                     KeyFormat.required("do", MESSAGE_ACTION, FaultFormat::formatAction),
                                     FOR))),
-            kind(
+            defineKind(
                     Fault.Release.class,
                     Fault.Release::new,
                     KeyFormat.required("release", MESSAGE, Fault.Release::messages)),
-            new Kind<>(
+            new FaultKindFormat<>(
                     Fault.Every.class,
                     new BlockFormat<>(
                             "fault",
-                            FaultFormat::every,
+                            FaultFormat::createEvery,
                             List.of(
                                     AT,
                                     KeyFormat.required("every", ValueFormats.LATENCY, Fault.Every::interval),
                                     KeyFormat.required("pick", PICK, Fault.Every::pick),
-                                    KeyFormat.written(
+                                    KeyFormat.alwaysWritten(
                                             "lasting", ValueFormats.LATENCY, DEFAULT_DURATION, Fault.Every::lasting),
                                     KeyFormat.optional("swarm", ValueFormats.YES_OR_NO, false, Fault.Every::swarm),
                                     KeyFormat.required("until", ValueFormats.DURATION, Fault.Every::untilNanos)))));
@@ -224,45 +244,48 @@ final class FaultFormat {
             "at", ValueFormats.LATENCY, drawn -> new Latency.Uniform(drawn.fromNanos(), drawn.toNanos()));
 
     static final ValueFormat<Fault> FAULT = new ValueFormat<>(
-            "{ at: 5s, crash: leader }", FaultFormat::read, FaultFormat::write, () -> BlockFormat.schema(keys()));
+            "{ at: 5s, crash: leader }",
+            FaultFormat::read,
+            FaultFormat::write,
+            () -> BlockFormat.schema(collectAllKeys()));
 
     private FaultFormat() {}
 
-    private static <F extends Fault, A> Kind<F> kind(
+    private static <F extends Fault, A> FaultKindFormat<F> defineKind(
             Class<F> type, BiFunction<Long, A, F> create, KeyFormat<? super F, A> a) {
-        return new Kind<>(type, BlockFormat.of("fault", create, AT, a));
+        return new FaultKindFormat<>(type, BlockFormat.of("fault", create, AT, a));
     }
 
-    private static <F extends Fault, A, B> Kind<F> kind(
+    private static <F extends Fault, A, B> FaultKindFormat<F> defineKind(
             Class<F> type,
             BlockFormat.Factory3<Long, A, B, F> create,
             KeyFormat<? super F, A> a,
             KeyFormat<? super F, B> b) {
-        return new Kind<>(type, BlockFormat.of("fault", create, AT, a, b));
+        return new FaultKindFormat<>(type, BlockFormat.of("fault", create, AT, a, b));
     }
 
-    private static <F extends Fault, A, B, C> Kind<F> kind(
+    private static <F extends Fault, A, B, C> FaultKindFormat<F> defineKind(
             Class<F> type,
             BlockFormat.Factory4<Long, A, B, C, F> create,
             KeyFormat<? super F, A> a,
             KeyFormat<? super F, B> b,
             KeyFormat<? super F, C> c) {
-        return new Kind<>(type, BlockFormat.of("fault", create, AT, a, b, c));
+        return new FaultKindFormat<>(type, BlockFormat.of("fault", create, AT, a, b, c));
     }
 
-    private static KeyFormat<Fault, Target> nodes(String name) {
+    private static KeyFormat<Fault, Target> targetKey(String name) {
         return KeyFormat.required(name, TARGET, Fault::target);
     }
 
-    private static KeyFormat<Fault, LinkPattern> links(String name) {
+    private static KeyFormat<Fault, LinkPattern> linksKey(String name) {
         return KeyFormat.required(name, LINK, Fault::links);
     }
 
-    private static <F extends Fault> KeyFormat<F, Long> by(Function<F, Long> get) {
+    private static <F extends Fault> KeyFormat<F, Long> amountKey(Function<F, Long> get) {
         return KeyFormat.required("by", ValueFormats.DURATION, get);
     }
 
-    private static <F extends Fault> KeyFormat<F, Boolean> silent(Function<F, Boolean> get) {
+    private static <F extends Fault> KeyFormat<F, Boolean> silentKey(Function<F, Boolean> get) {
         return KeyFormat.optional("silent", ValueFormats.YES_OR_NO, false, get);
     }
 
@@ -272,9 +295,10 @@ final class FaultFormat {
         return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));
     }
 
-    private static List<KeyFormat<?, ?>> keys() {
-        Stream<KeyFormat<?, ?>> ofBlocks =
-                Stream.concat(Stream.of(WHEN), KINDS.stream().map(Kind::block)).flatMap(block -> block.keys().stream());
+    private static List<KeyFormat<?, ?>> collectAllKeys() {
+        Stream<KeyFormat<?, ?>> ofBlocks = Stream.concat(
+                        Stream.of(WHEN), KINDS.stream().map(FaultKindFormat::block))
+                .flatMap(block -> block.keys().stream());
         return Stream.concat(ofBlocks, Stream.of(DRAWN)).toList();
     }
 
@@ -282,15 +306,21 @@ final class FaultFormat {
         if (!tree.isMap()) {
             throw tree.error("a fault must be written like { at: 5s, crash: leader }");
         }
-        tree.allowOnly(keys().stream().map(KeyFormat::name).distinct().sorted().toList(), SYNONYMS);
+        tree.allowOnly(
+                collectAllKeys().stream()
+                        .map(KeyFormat::name)
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                SYNONYMS);
         boolean partition = tree.has("partition"); // in a partition, "heal" is its end time and not an action
-        List<Kind<?>> kinds = KINDS.stream()
+        List<FaultKindFormat<?>> kinds = KINDS.stream()
                 .filter(kind ->
                         tree.has(kind.name()) && !(partition && kind.name().equals("heal")))
                 .toList();
         if (kinds.size() != 1) {
-            throw tree.error("a fault must have exactly one of these actions: " + names(KINDS, ", ")
-                    + (kinds.isEmpty() ? "" : "; this one has " + names(kinds, " and ")));
+            throw tree.error("a fault must have exactly one of these actions: " + joinNames(KINDS, ", ")
+                    + (kinds.isEmpty() ? "" : "; this one has " + joinNames(kinds, " and ")));
         }
         BlockFormat<? extends Fault> block = kinds.get(0).block();
         if (tree.has("at") && tree.get("at").isMap()) {
@@ -328,33 +358,34 @@ final class FaultFormat {
         return new Fault.When(when.what(), when.nth(), fault);
     }
 
-    private static String names(List<Kind<?>> kinds, String separator) {
-        return kinds.stream().map(Kind::name).collect(Collectors.joining(separator));
+    private static String joinNames(List<FaultKindFormat<?>> kinds, String separator) {
+        return kinds.stream().map(FaultKindFormat::name).collect(Collectors.joining(separator));
     }
 
     /** Formats a fault on one line. */
     static String write(Fault fault) {
         if (fault instanceof Fault.When when) {
             String end = when.then() instanceof Fault.Partition ? "heal" : "";
-            return "{ " + WHEN.write(when, ", ") + ", " + kind(when.then()).write(when.then(), "at", end) + " }";
+            return "{ " + WHEN.write(when, ", ") + ", "
+                    + findFormat(when.then()).write(when.then(), "at", end) + " }";
         }
         if (fault instanceof Fault.Drawn drawn) {
             return "{ " + DRAWN.write(drawn) + ", "
-                    + kind(drawn.then())
+                    + findFormat(drawn.then())
                             .write(drawn.then(), "at", drawn.then() instanceof Fault.Partition ? "heal" : "")
                     + " }";
         }
-        return "{ " + kind(fault).write(fault, fault instanceof Fault.Partition ? "for" : "") + " }";
+        return "{ " + findFormat(fault).write(fault, fault instanceof Fault.Partition ? "for" : "") + " }";
     }
 
-    private static Kind<?> kind(Fault fault) {
+    private static FaultKindFormat<?> findFormat(Fault fault) {
         return KINDS.stream()
                 .filter(each -> each.type().isInstance(fault))
                 .findFirst()
                 .orElseThrow();
     }
 
-    private static Fault.Restart restart(long at, Target target, NodeId as) {
+    private static Fault.Restart createRestart(long at, Target target, NodeId as) {
         if (as != null
                 && !(target instanceof Target.Ids one
                         && one.ids().size() == 1
@@ -365,7 +396,7 @@ final class FaultFormat {
         return new Fault.Restart(at, target, as);
     }
 
-    private static Fault.Partition partition(
+    private static Fault.Partition createPartition(
             long at, List<List<NodeId>> groups, long heal, long lasting, boolean silent) {
         if (groups.size() < 2) {
             throw new IllegalArgumentException("a partition needs at least two groups, like [[1, 2], [3]]");
@@ -387,7 +418,7 @@ final class FaultFormat {
         return new Fault.Partition(at, groups, lasting == 0 ? heal : at + lasting, silent);
     }
 
-    private static Fault.Flap flap(BlockFormat.Values v) {
+    private static Fault.Flap createFlap(BlockFormat.Values v) {
         long at = v.next();
         Object what = v.next();
         return what instanceof LinkPattern link
@@ -395,12 +426,12 @@ final class FaultFormat {
                 : new Fault.FlapNode(at, (Target) what, v.next(), v.next(), v.next());
     }
 
-    private static Fault.Match match(BlockFormat.Values v) {
+    private static Fault.Match createMatch(BlockFormat.Values v) {
         long at = v.next();
         MessagePattern messages = v.next();
         int nth = v.next();
         String[] words = v.<String>next().split(" +");
-        long by = words.length == 1 ? 0 : ValueFormats.positiveNanos(words[1]);
+        long by = words.length == 1 ? 0 : ValueFormats.parsePositiveNanos(words[1]);
         return new Fault.Match(at, messages, nth, Fault.Action.valueOf(toConstantName(words[0])), by, v.next());
     }
 
@@ -409,7 +440,7 @@ final class FaultFormat {
         return match.byNanos() == 0 ? action : action + " " + Units.duration(match.byNanos());
     }
 
-    private static Fault.Every every(BlockFormat.Values v) {
+    private static Fault.Every createEvery(BlockFormat.Values v) {
         Fault.Every every = new Fault.Every(v.next(), v.next(), v.next(), v.next(), v.next(), v.next());
         if (every.untilNanos() <= every.atNanos()) {
             throw new IllegalArgumentException("\"until\" must be a time later than \"at\"");
@@ -417,7 +448,7 @@ final class FaultFormat {
         return every;
     }
 
-    private static SortedMap<Fault.Chaos, Integer> weights(List<Map.Entry<Fault.Chaos, Integer>> all) {
+    private static SortedMap<Fault.Chaos, Integer> toWeightMap(List<Map.Entry<Fault.Chaos, Integer>> all) {
         SortedMap<Fault.Chaos, Integer> weights = new TreeMap<>();
         all.forEach(each -> weights.put(each.getKey(), each.getValue()));
         if (weights.isEmpty()) {

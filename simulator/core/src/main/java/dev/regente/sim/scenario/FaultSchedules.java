@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Generates random network conditions and fault schedules, from a seed or from numbers that a property-based testing
  * tool supplies and shrinks. A choice of zero always selects the mildest option. Every schedule ends with a fault-free
- * (calm) period, in which all links are healed, all nodes run, and disks have their normal speed.
+ * period, in which all links are healed, all nodes run, and disks have their normal speed.
  */
 public final class FaultSchedules {
     private static final long MILLI = 1_000_000;
@@ -27,7 +27,7 @@ public final class FaultSchedules {
      * @param swarm whether each schedule uses a random subset of all kinds of faults (swarm testing). If false, it uses
      *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, which keeps
      *     the schedules of old seeds unchanged
-     * @param returns whether disks may be restored from older copies; only in swarm mode
+     * @param returns whether disks may be restored from older copies; this applies only in swarm mode
      */
     public record Limits(
             int maxFaults, long busyNanos, boolean wipes, boolean diskFailures, boolean swarm, boolean returns) {
@@ -56,21 +56,22 @@ public final class FaultSchedules {
     }
 
     /**
-     * Returns the scenario with drawn conditions and faults, running for the busy time and then a calm one.
+     * Returns the scenario with drawn conditions and faults, which runs for {@link Limits#busyNanos} with faults and
+     * then for {@code faultFreeNanos} without.
      *
-     * @param calmNanos the length of the calm period, for properties that must hold in the end
+     * @param faultFreeNanos the length of the fault-free period, for properties that must hold in the end
      */
-    public static Scenario draw(Scenario base, Limits limits, long calmNanos, Choices choices) {
-        Conditions.Network network = network(choices);
-        Conditions.Clocks clocks = clocks(choices);
-        Conditions.Storage storage = storage(choices);
+    public static Scenario draw(Scenario base, Limits limits, long faultFreeNanos, Choices choices) {
+        Conditions.Network network = drawNetwork(choices);
+        Conditions.Clocks clocks = drawClocks(choices);
+        Conditions.Storage storage = drawStorage(choices);
         Conditions.Network drawn = limits.swarm() ? withCorruption(network, choices) : network;
         return base.with(
                         drawn.with(base.network().topology(), base.network().regions()),
                         clocks,
                         limits.swarm() ? withTornWrites(storage, choices) : storage)
                 .withFaults(draw(base.cluster().ids(), limits, choices))
-                .until(limits.busyNanos() + calmNanos);
+                .until(limits.busyNanos() + faultFreeNanos);
     }
 
     /**
@@ -86,7 +87,7 @@ public final class FaultSchedules {
         long step = limits.busyNanos() / (limits.maxFaults() + 1);
         long at = 0;
         for (int i = 0; i < count; i++) {
-            // half of the faults follow closely after the one before: real failures often come together
+            // Half of the faults follow closely after the previous fault, because real failures often come together.
             at += draw.choose(2) == 0 ? draw.between(step / 2, step) : draw.between(MILLI, step / 10 + MILLI);
             long most = limits.busyNanos() - at;
             long drawn = draw.between(MILLI, Math.max(MILLI, limits.busyNanos() / 4));
@@ -97,7 +98,7 @@ public final class FaultSchedules {
                 swarm.add(at, lasting);
             }
         }
-        addCalm(limits.busyNanos(), faults);
+        addFinalRecovery(limits.busyNanos(), faults);
         return List.copyOf(faults);
     }
 
@@ -125,20 +126,21 @@ public final class FaultSchedules {
     private static void addFault(
             List<NodeId> nodes, Limits limits, long at, long lasting, Choices.Stream draw, List<Fault> faults) {
         switch (draw.choose(limits.diskFailures() ? 9 : 8)) {
-            case 0 -> faults.add(new Fault.Crash(at, target(nodes, draw), draw.choose(2) == 1, lasting));
+            case 0 -> faults.add(new Fault.Crash(at, drawTarget(nodes, draw), draw.choose(2) == 1, lasting));
             case 1 -> faults.add(new Fault.Crash(at, Target.Then.LEADER, draw.choose(2) == 1, lasting));
-            case 2 -> faults.add(new Fault.Pause(at, target(nodes, draw), lasting));
-            case 3 -> faults.add(new Fault.Partition(at, split(nodes, draw), at + lasting));
+            case 2 -> faults.add(new Fault.Pause(at, drawTarget(nodes, draw), lasting));
+            case 3 -> faults.add(new Fault.Partition(at, drawPartitionGroups(nodes, draw), at + lasting));
             case 4 -> {
                 if (nodes.size() > 1) {
                     faults.add(new Fault.Cut(at, LinkPattern.draw(nodes, false, draw), lasting));
                 }
             }
             case 5 ->
-                faults.add(new Fault.SlowDisk(at, target(nodes, draw), draw.between(MILLI, 1_000 * MILLI), lasting));
+                faults.add(
+                        new Fault.SlowDisk(at, drawTarget(nodes, draw), draw.between(MILLI, 1_000 * MILLI), lasting));
             case 6 -> faults.add(new Fault.Crash(at, Target.Then.ALL, draw.choose(2) == 1, lasting));
             case 7 -> {
-                Target target = target(nodes, draw);
+                Target target = drawTarget(nodes, draw);
                 faults.add(new Fault.Crash(at, target, true, 0));
                 if (limits.wipes() && draw.choose(2) == 1) {
                     faults.add(new Fault.Wipe(at + MILLI, target));
@@ -153,14 +155,14 @@ public final class FaultSchedules {
         }
     }
 
-    /** Draws one of the nodes, or lets it be drawn when the fault happens. */
-    static Target target(List<NodeId> nodes, Choices.Stream draw) {
+    /** Draws a target: either a fixed node, or a node that is chosen at random when the fault happens. */
+    static Target drawTarget(List<NodeId> nodes, Choices.Stream draw) {
         int which = draw.choose(nodes.size() + 1);
         return which == nodes.size() ? Target.Then.RANDOM : Target.of(nodes.get(which));
     }
 
-    /** Draws two groups; a node may be in neither and stays connected to both. */
-    static List<List<NodeId>> split(List<NodeId> nodes, Choices.Stream draw) {
+    /** Draws the two groups of a partition. A node may be in neither group, and then stays connected to both. */
+    static List<List<NodeId>> drawPartitionGroups(List<NodeId> nodes, Choices.Stream draw) {
         List<NodeId> one = new ArrayList<>();
         List<NodeId> other = new ArrayList<>();
         for (NodeId id : nodes) {
@@ -177,13 +179,13 @@ public final class FaultSchedules {
         return List.of(one, other);
     }
 
-    private static void addCalm(long at, List<Fault> faults) {
+    private static void addFinalRecovery(long at, List<Fault> faults) {
         faults.add(new Fault.Heal(at));
-        // a later restart finds the process running and has no effect
+        // Restarts that are scheduled for later find their process already running, and have no effect.
         faults.add(new Fault.Restart(at, Target.Then.ALL));
     }
 
-    private static Conditions.Network network(Choices choices) {
+    private static Conditions.Network drawNetwork(Choices choices) {
         Choices.Stream draw = choices.stream("world");
         long lo = draw.between(100_000, 2 * MILLI);
         long hi = lo + (draw.choose(3) == 2 ? draw.between(0, 100 * MILLI) : draw.between(0, 5 * MILLI));
@@ -213,12 +215,12 @@ public final class FaultSchedules {
         return new Conditions.Storage(storage.sync(), storage.loseUnsynced(), torn, false);
     }
 
-    private static Conditions.Clocks clocks(Choices choices) {
+    private static Conditions.Clocks drawClocks(Choices choices) {
         Choices.Stream draw = choices.stream("world");
         return new Conditions.Clocks(draw.choose(2) * draw.between(0, 200_000), draw.between(0, 3_600_000 * MILLI));
     }
 
-    private static Conditions.Storage storage(Choices choices) {
+    private static Conditions.Storage drawStorage(Choices choices) {
         Choices.Stream draw = choices.stream("world");
         long lo = draw.between(50_000, 2 * MILLI);
         return new Conditions.Storage(new Latency.Uniform(lo, lo + draw.between(0, 20 * MILLI)), draw.choose(4) != 3);

@@ -17,7 +17,7 @@ record KeyFormat<B, T>(
         ALWAYS_WRITTEN,
         /**
          * Omitted when it has its default value. Keys added in later releases must be optional, so that older scenarios
-         * keep their digest.
+         * keep their digest (the hash of their text).
          */
         OPTIONAL,
         REQUIRED
@@ -26,11 +26,11 @@ record KeyFormat<B, T>(
     /** Returns a key that is always written, and whose default is taken from a default instance of the block. */
     static <B, T> KeyFormat<B, T> of(
             String name, ValueFormat<T> form, B defaultValue, Function<? super B, ? extends T> get) {
-        return written(name, form, get.apply(defaultValue), get);
+        return alwaysWritten(name, form, get.apply(defaultValue), get);
     }
 
     /** Returns a key that is always written. */
-    static <B, T> KeyFormat<B, T> written(
+    static <B, T> KeyFormat<B, T> alwaysWritten(
             String name, ValueFormat<T> form, T defaultValue, Function<? super B, ? extends T> get) {
         return new KeyFormat<>(name, form, get, defaultValue, Presence.ALWAYS_WRITTEN);
     }
@@ -47,7 +47,7 @@ record KeyFormat<B, T>(
     }
 
     /** Returns the same key for an enclosing object; {@code part} extracts this key's object from it. */
-    <A> KeyFormat<A, T> in(Function<A, B> part) {
+    <A> KeyFormat<A, T> nestedIn(Function<A, B> part) {
         return new KeyFormat<>(name, form, part.andThen(get), defaultValue, presence);
     }
 
@@ -62,7 +62,7 @@ record KeyFormat<B, T>(
                 : value.withPosition(() -> form.read().apply(value));
     }
 
-    /** Writes the key with its value; returns an empty text if it is left out. */
+    /** Writes the key with its value; returns an empty string if the key is omitted. */
     String write(B block) {
         T value = get.apply(block);
         if (presence == Presence.OPTIONAL && Objects.equals(value, defaultValue)) {
@@ -72,7 +72,7 @@ record KeyFormat<B, T>(
         return name + ":" + (text.startsWith("\n") ? text.replace("\n", "\n  ") : " " + text);
     }
 
-    /** Returns the schema of the value, with its default unless that is a block. */
+    /** Returns the JSON Schema of the value. The schema includes the default value, unless the default is a map. */
     String schema() {
         String text = presence == Presence.ALWAYS_WRITTEN ? form.write().apply(defaultValue) : "{";
         if (text.startsWith("{") || text.startsWith("\n")) {

@@ -12,19 +12,21 @@ import java.util.stream.Stream;
  * A pattern for links: one-way {@code 3->4}, {@code any->5}, {@code 5->any}, or both directions {@code 3--4},
  * {@code any--5}.
  *
- * @param from null for any
- * @param to null for any
- * @param bothWays whether it matches the opposite direction too
+ * @param from the sending node, or null for any node
+ * @param to the receiving node, or null for any node
+ * @param bothWays whether the pattern matches the opposite direction too
  */
 public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9}|any)\\s*(->|--)\\s*([0-9]{1,9}|any)");
 
-    /** Returns all links of this node. */
+    /** Returns a pattern that matches all links of this node. */
     public static LinkPattern ofNode(NodeId node) {
         return new LinkPattern(null, node, true);
     }
 
-    /** Draws a link between two of these nodes; all links of the node if there is only one. */
+    /**
+     * Picks a random link between two of these nodes. If there is only one node, the pattern matches all of its links.
+     */
     public static LinkPattern draw(List<NodeId> nodes, boolean bothWays, Choices.Stream choices) {
         NodeId from = nodes.get(choices.choose(nodes.size()));
         List<NodeId> others = nodes.stream().filter(id -> !id.equals(from)).toList();
@@ -38,8 +40,8 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
             throw new IllegalArgumentException(
                     "\"" + text + "\" is not a valid link; write 3->4, any->4, 3->any or, for both directions, 3--4");
         }
-        NodeId from = end(matcher.group(1));
-        NodeId to = end(matcher.group(3));
+        NodeId from = parseEndpoint(matcher.group(1));
+        NodeId to = parseEndpoint(matcher.group(3));
         if (from != null && from.equals(to)) {
             throw new IllegalArgumentException(
                     "a link must connect two different nodes; it cannot go from " + from.number() + " to itself");
@@ -47,16 +49,16 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return new LinkPattern(from, to, matcher.group(2).equals("--"));
     }
 
-    private static NodeId end(String text) {
+    private static NodeId parseEndpoint(String text) {
         return text.equals("any") ? null : NodeId.of(Integer.parseInt(text));
     }
 
     /** Returns whether the pattern matches this direction of a link. */
     public boolean matches(NodeId sender, NodeId receiver) {
-        return oneWay(sender, receiver) || (bothWays && oneWay(receiver, sender));
+        return matchesOneWay(sender, receiver) || (bothWays && matchesOneWay(receiver, sender));
     }
 
-    private boolean oneWay(NodeId sender, NodeId receiver) {
+    private boolean matchesOneWay(NodeId sender, NodeId receiver) {
         return (from == null || from.equals(sender)) && (to == null || to.equals(receiver));
     }
 

@@ -25,8 +25,8 @@ public record MessagePattern(String type, LinkPattern links) {
     }
 
     /** Returns whether the pattern matches this message. */
-    public boolean matches(NodeId from, NodeId to, String itsType) {
-        return (type == null || type.equalsIgnoreCase(itsType)) && links.matches(from, to);
+    public boolean matches(NodeId from, NodeId to, String messageType) {
+        return (type == null || type.equalsIgnoreCase(messageType)) && links.matches(from, to);
     }
 
     @Override

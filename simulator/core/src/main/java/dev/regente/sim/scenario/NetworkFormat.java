@@ -21,18 +21,18 @@ final class NetworkFormat {
                     REGION + " *(?:--|->) *" + REGION,
                     "\"{}\" is not a pair of regions; write eu--us or, for one direction, eu->us"),
             ValueFormats.LATENCY,
-            NetworkFormat::route,
+            NetworkFormat::parseRoute,
             route -> route.from() + (route.bothWays() ? "--" : "->") + route.to(),
             Regions.Route::latency);
 
     private static final ValueFormat<Topology.Link> LINK = ValueFormat.of(
             "1--2",
-            NetworkFormat::link,
+            NetworkFormat::parseLink,
             link -> link.one().number() + "--" + link.other().number(),
             "{'type': 'string', 'pattern': '^[0-9]+ *-- *[0-9]+$'}");
     private static final ValueFormat<Topology> TOPOLOGY = new BlockFormat<Topology>(
                     "topology",
-                    values -> topology(values.next(), values.next()),
+                    values -> createTopology(values.next(), values.next()),
                     List.of(
                             KeyFormat.optional(
                                     "random",
@@ -84,12 +84,12 @@ final class NetworkFormat {
 
     private NetworkFormat() {}
 
-    private static Regions.Route route(String pair, Latency latency) {
+    private static Regions.Route parseRoute(String pair, Latency latency) {
         String[] ends = pair.split(" *(--|->) *");
         return new Regions.Route(ends[0], ends[1], pair.contains("--"), latency);
     }
 
-    private static Topology.Link link(String text) {
+    private static Topology.Link parseLink(String text) {
         LinkPattern link = LinkPattern.parse(text);
         if (!link.bothWays() || link.named().size() < 2) {
             throw new IllegalArgumentException("\"" + text
@@ -98,7 +98,7 @@ final class NetworkFormat {
         return new Topology.Link(link.from(), link.to());
     }
 
-    private static Topology topology(Integer degree, List<Topology.Link> links) {
+    private static Topology createTopology(Integer degree, List<Topology.Link> links) {
         if ((degree == null) == (links == null)) {
             throw new IllegalArgumentException(
                     "a topology in braces must be either { random: 4 } or { links: [1--2, 2--3] }");

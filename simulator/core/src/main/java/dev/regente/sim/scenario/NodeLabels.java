@@ -18,10 +18,10 @@ import java.util.regex.Pattern;
  * @param shift how much an id is higher than its label: 0 or 1
  */
 public record NodeLabels(int shift) {
-    /** For scenarios whose labels are their ids. */
+    /** The translation for scenarios in which labels and ids are the same. */
     public static final NodeLabels SAME = new NodeLabels(0);
 
-    /** For scenarios that count from 0. */
+    /** The translation for scenarios that count nodes from 0. */
     public static final NodeLabels FROM_ZERO = new NodeLabels(1);
 
     /** A word, which may contain digits, or a number. */
@@ -51,7 +51,7 @@ public record NodeLabels(int shift) {
     }
 
     /**
-     * Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in the place of
+     * Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in place of
      * labels.
      */
     public String property(String written) {
@@ -68,7 +68,7 @@ public record NodeLabels(int shift) {
     private String relabelMention(String text) {
         if (text.startsWith("{")) {
             return YamlTree.parse("a fault", text)
-                    .rewritten(List.of("faults"), (path, value) -> value(path, value, -shift))
+                    .mapScalars(List.of("faults"), (path, value) -> shiftScenarioValue(path, value, -shift))
                     .toFlowStyle();
         } else if (text.endsWith(")")) {
             int open = text.indexOf('(') + 1;
@@ -117,27 +117,27 @@ public record NodeLabels(int shift) {
     }
 
     /** Replaces ids by labels in an error message about a scenario. */
-    String errorMessage(String message) {
+    String relabelErrorMessage(String message) {
         return replace(NODE_IN_WORDS, message, words -> shiftNumbers(words, -shift));
     }
 
     // ------------------------------------------------------------------ scenario files
 
-    /** Returns a scenario file with ids in the place of its labels. */
+    /** Returns a scenario file with ids in place of its labels. */
     YamlTree toIds(YamlTree scenario) {
-        return scenario.rewritten(List.of(), (path, text) -> value(path, text, shift));
+        return scenario.mapScalars(List.of(), (path, text) -> shiftScenarioValue(path, text, shift));
     }
 
-    /** Returns a scenario file with labels in the place of its ids. */
+    /** Returns a scenario file with labels in place of its ids. */
     YamlTree toLabels(YamlTree scenario) {
-        return scenario.rewritten(List.of(), (path, text) -> value(path, text, -shift));
+        return scenario.mapScalars(List.of(), (path, text) -> shiftScenarioValue(path, text, -shift));
     }
 
     /**
      * Adds {@code by} to every node id in a value or key of a scenario file. {@code path} lists the enclosing keys,
      * which determine where node ids can occur.
      */
-    private static String value(List<String> path, String text, int by) {
+    private static String shiftScenarioValue(List<String> path, String text, int by) {
         if (path.size() < 2) {
             return text;
         }
@@ -156,7 +156,8 @@ public record NodeLabels(int shift) {
     }
 
     private static String shiftPropositions(String text, int by) {
-        return replace(PROPOSITIONS, text, each -> Proposition.withNodes(each, nodes -> shiftNumbers(nodes, by)));
+        return replace(
+                PROPOSITIONS, text, each -> Proposition.mapNodeArguments(each, nodes -> shiftNumbers(nodes, by)));
     }
 
     private static String shiftNumbers(String text, int by) {

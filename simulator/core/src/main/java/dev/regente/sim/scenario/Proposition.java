@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
  * Examples: {@code leads(5)}, {@code not two-self-styled-leaders}.
  *
  * @param name one of {@link #names}
- * @param arguments as {@code docs/simulator/scenario-format.md} lists them
- * @param negated whether it must be false
+ * @param arguments the arguments of the proposition, which {@code docs/simulator/scenario-format.md} describes
+ * @param negated whether the proposition is negated with {@code not}
  */
 public record Proposition(String name, List<String> arguments, boolean negated) {
     private static final Pattern FORM = Pattern.compile("(not\\s+)?([a-z][a-z-]*)\\s*(?:\\(([^()]*)\\))?");
@@ -87,7 +87,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         arguments = List.copyOf(arguments);
     }
 
-    /** Returns all names, sorted. */
+    /** Returns the names of all known propositions, sorted. */
     public static List<String> names() {
         return List.copyOf(SIGNATURES.keySet());
     }
@@ -110,10 +110,10 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
                 : List.of(matcher.group(3).strip().split("[\\s,]+"));
         if (arguments.size() < signature.needed()
                 || arguments.size() > signature.kinds().size()) {
-            throw new IllegalArgumentException(name + " takes " + expected(signature) + ", not " + arguments);
+            throw new IllegalArgumentException(name + " takes " + describeSignature(signature) + ", not " + arguments);
         }
         for (int i = 0; i < arguments.size(); i++) {
-            check(name, arguments.get(i), signature.kinds().get(i));
+            validateArgument(name, arguments.get(i), signature.kinds().get(i));
         }
         return new Proposition(name, arguments, matcher.group(1) != null);
     }
@@ -122,7 +122,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
      * Applies {@code change} to the arguments that name nodes in the text of a proposition. A text that is not a known
      * proposition is returned unchanged.
      */
-    static String withNodes(String text, UnaryOperator<String> change) {
+    static String mapNodeArguments(String text, UnaryOperator<String> change) {
         Matcher matcher = FORM.matcher(text);
         Signature signature = matcher.matches() ? SIGNATURES.get(matcher.group(2)) : null;
         if (signature == null || matcher.group(3) == null) {
@@ -136,7 +136,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         return text.substring(0, matcher.start(3)) + String.join(" ", arguments) + ")";
     }
 
-    private static String expected(Signature signature) {
+    private static String describeSignature(Signature signature) {
         if (signature.kinds().isEmpty()) {
             return "no arguments";
         }
@@ -147,7 +147,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         return String.join(" and ", words) + optional;
     }
 
-    private static void check(String name, String argument, Kind kind) {
+    private static void validateArgument(String name, String argument, Kind kind) {
         switch (kind) {
             case NODE, COUNT -> {
                 if (!argument.matches("[0-9]{1,9}")) {

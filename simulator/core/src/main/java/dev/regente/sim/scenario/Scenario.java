@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
  *
  * @param system the name of the {@code SystemUnderTest}
  * @param untilNanos the length of the run, in virtual time
- * @param warmUpNanos measurements begin after this time; the run itself does not depend on it
+ * @param warmUpNanos the time after which measurements begin; it does not affect the run itself
  */
 public record Scenario(
         String name,
@@ -38,7 +38,7 @@ public record Scenario(
         Expect expect,
         Sweep sweep) {
 
-    /** The largest cluster. */
+    /** The maximum number of nodes in a cluster. */
     public static final int MAX_NODES = 1_000_000;
 
     private static final int MAX_FAULTS = 100_000;
@@ -46,22 +46,25 @@ public record Scenario(
     /**
      * The nodes and their algorithm.
      *
-     * @param ids in the order of configuration, which is the order of a ring
+     * @param ids the node ids in the configured order, which is also their order in a ring
      * @param down the nodes that are down at the start
-     * @param heartbeatNanos 0 for off
+     * @param heartbeatNanos the heartbeat interval, or 0 if heartbeats are off
      * @param preemption {@code sticky}, {@code manual} or {@code after-stable}
-     * @param holdDownNanos for {@code after-stable}; otherwise 0
+     * @param holdDownNanos how long a returning preferred leader must be stable under {@code after-stable}; 0 under the
+     *     other policies
      * @param starters the nodes that start an election at time 0
      * @param initialLeader the leader on which all agree at the start, even if it is down; null to elect one
      * @param without the names of the protocol rules to disable, so that labs can show what breaks; normally empty
-     * @param shuffled whether the seed draws the order of the ids: see {@link Scenario#arranged}
+     * @param shuffled whether the ids are put in a random order that depends on the seed; see {@link Scenario#arranged}
      * @param settings the settings for kernels, by name
      * @param staggers whether the library's Bully and Ring delay their nominations in order of rank after the leader is
      *     lost
-     * @param fixedResend whether the sales log resends after fixed times, and not according to the round trip
+     * @param fixedResend whether the sales system's replicated log resends after fixed delays instead of adapting to
+     *     the round-trip time
      * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}
-     * @param legacyTextbook whether the textbook algorithms behave as up to release 0.5, for its recordings: a timeout
-     *     may precede an answer of the same instant, and not every node that returns starts an election
+     * @param legacyTextbook whether the textbook algorithms behave as they did up to release 0.5, so that old
+     *     recordings still replay. A timeout may then fire before an answer that arrives at the same instant, and not
+     *     every restarted node starts an election
      */
     public record Cluster(
             String algorithm,
@@ -268,7 +271,7 @@ public record Scenario(
             }
         }
 
-        /** Nodes 1 to {@code n}. */
+        /** Returns the node ids 1 to {@code n}. */
         public static List<NodeId> ids(int n) {
             return IntStream.rangeClosed(1, n).mapToObj(NodeId::of).toList();
         }
@@ -278,7 +281,7 @@ public record Scenario(
             return copy("ids", ids(n), "down", List.of(), "starters", Starters.AS_IT_COMES, "initial-leader", null);
         }
 
-        /** Returns a copy with these ids in this order, or in one that the seed draws. */
+        /** Returns a copy with these ids. If {@code shuffle} is true, the seed determines their order. */
         Cluster withIds(List<NodeId> others, boolean shuffle) {
             return copy("ids", others, "shuffle", shuffle);
         }
@@ -288,7 +291,7 @@ public record Scenario(
             return copy("algorithm", otherAlgorithm, "safety", otherSafety);
         }
 
-        /** Returns a copy with other times. */
+        /** Returns a copy with this heartbeat interval, timeout and lease duration, in nanoseconds. */
         public Cluster withTimes(long heartbeat, long timeout, long lease) {
             return copy("heartbeat", heartbeat, "timeout", timeout, "lease", lease);
         }
@@ -298,7 +301,7 @@ public record Scenario(
             return copy("preemption", new Preemption(other, holdDown));
         }
 
-        /** Returns a copy without these rules. */
+        /** Returns a copy in which these protocol rules are disabled. */
         public Cluster without(List<String> rules) {
             return copy("without", rules);
         }
@@ -308,7 +311,7 @@ public record Scenario(
             return copy("stagger", waitsForTurn);
         }
 
-        /** Returns a copy whose sales log resends after fixed times, or according to the round trip. */
+        /** Returns a copy with another value of {@link #fixedResend}. */
         public Cluster withFixedResend(boolean isFixed) {
             return copy("fixed-resend", isFixed);
         }
@@ -319,15 +322,15 @@ public record Scenario(
         }
 
         /**
-         * Returns whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer at the
-         * very instant of its timeout is in time, and a node of Bully or Ring that returns starts an election.
+         * Returns whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer that
+         * arrives exactly at its timeout still counts, and a restarted Bully or Ring node starts an election.
          */
         public boolean hasTextbookRules() {
             boolean ownKernel = algorithm.contains(":");
             return heartbeatNanos == 0 && !legacyTextbook && !ownKernel;
         }
 
-        /** Returns a copy with the behaviour of the textbook algorithms up to release 0.5, or with today's. */
+        /** Returns a copy with another value of {@link #legacyTextbook}. */
         public Cluster withLegacyTextbook(boolean legacy) {
             return copy("legacy-textbook", legacy);
         }
@@ -342,11 +345,11 @@ public record Scenario(
     record Preemption(String policy, long holdDownNanos) {}
 
     /**
-     * The nodes that start an election at time 0, where the algorithm leaves it open.
+     * The nodes that start an election at time 0, for algorithms that do not prescribe them.
      *
-     * @param given whether the scenario names them; otherwise the algorithm decides
-     * @param all whether every node that is up starts one
-     * @param ids the nodes that start one, if not all
+     * @param given whether the scenario names the starting nodes; otherwise the algorithm decides
+     * @param all whether every running node starts an election
+     * @param ids the nodes that start an election, unless {@code all} is true
      */
     public record Starters(boolean given, boolean all, List<NodeId> ids) {
         /** The algorithm decides which nodes start an election. */
@@ -359,7 +362,7 @@ public record Scenario(
             ids = List.copyOf(ids);
         }
 
-        /** Returns these nodes start an election. */
+        /** Returns a value that makes exactly these nodes start an election. */
         public static Starters of(List<NodeId> ids) {
             return new Starters(true, false, ids);
         }
@@ -375,7 +378,7 @@ public record Scenario(
     /**
      * The simulated clients that send requests to the cluster.
      *
-     * @param app the kind of clients, as the system names it; {@code none} for none
+     * @param app the kind of clients, as the system names it, or {@code none} if there are no clients
      * @param perSecond the requests of all clients together per second of virtual time
      */
     public record Workload(String app, int clients, int perSecond, boolean fencing) {
@@ -406,10 +409,10 @@ public record Scenario(
             Cluster.requireKnown(known, faults.get(i).named(), "a fault", "faults", "" + i);
         }
         Cluster.requireKnown(known, expect.named(), "expect", "expect");
-        checkPlaces(cluster, network, known);
+        checkTopologyAndRegions(cluster, network, known);
     }
 
-    private static void checkPlaces(Cluster cluster, Conditions.Network network, Set<NodeId> known) {
+    private static void checkTopologyAndRegions(Cluster cluster, Conditions.Network network, Set<NodeId> known) {
         try {
             network.topology().among(cluster.ids(), 0);
         } catch (IllegalArgumentException e) {
@@ -452,12 +455,15 @@ public record Scenario(
         return faults.stream().mapToLong(Fault::endNanos).max().orElse(0);
     }
 
-    /** Returns whether the cluster gets other voters while it runs. */
+    /** Returns whether the set of voters changes during the run. */
     public boolean changesMembers() {
         return hasFault(Fault.Members.class);
     }
 
-    /** Returns whether one of the faults is of this kind, also under a condition or at a drawn moment. */
+    /**
+     * Returns whether one of the faults is of this kind, including faults that wait for a condition or happen at a
+     * random time.
+     */
     public boolean hasFault(Class<? extends Fault> kind) {
         return faults.stream()
                 .anyMatch(fault -> kind.isInstance(fault)
@@ -465,7 +471,7 @@ public record Scenario(
                         || (fault instanceof Fault.Drawn drawn && kind.isInstance(drawn.then())));
     }
 
-    /** Returns the voters at the start: all nodes, unless a fault at that moment names them. */
+    /** Returns the voters at the start: all nodes, unless a {@code members} fault at time 0 lists the voters. */
     public List<NodeId> firstVoters() {
         return faults.stream()
                 .filter(fault -> fault instanceof Fault.Members && fault.atNanos() == 0)
@@ -519,12 +525,12 @@ public record Scenario(
         return copy("cluster", cluster.withIds(ids, false), "network", renamed);
     }
 
-    /** Returns the links between the nodes; null if each has one to every other. */
+    /** Returns the graph of links between the nodes, or null if every node is linked to every other node. */
     public Graph graph() {
         return network.topology().among(cluster.ids(), seed);
     }
 
-    /** Returns a copy with another length. A warm-up that does not fit into it is left out. */
+    /** Returns a copy that runs for {@code nanos}. The warm-up is dropped if it would not end before the run does. */
     public Scenario until(long nanos) {
         return copy("until", nanos, "warm-up", warmUpNanos < nanos ? warmUpNanos : 0);
     }
@@ -534,7 +540,7 @@ public record Scenario(
         return copy("cluster", other);
     }
 
-    /** Returns a copy with other conditions. */
+    /** Returns a copy with other network, clock and disk conditions. */
     public Scenario with(Conditions.Network net, Conditions.Clocks clock, Conditions.Storage disk) {
         return copy("network", net, "clocks", clock, "storage", disk);
     }
@@ -554,7 +560,7 @@ public record Scenario(
         return copy("expect", other);
     }
 
-    /** Returns a copy with another grid of settings and seeds. */
+    /** Returns a copy with another parameter sweep. */
     public Scenario with(Sweep other) {
         return copy("sweep", other);
     }
@@ -565,8 +571,8 @@ public record Scenario(
     }
 
     /**
-     * Returns the times with which the library is configured. The drift bound is twice that of the clocks, at least 1
-     * %.
+     * Returns the timing settings for the election library. The library's drift bound is twice the drift of the
+     * simulated clocks, and at least 1%.
      */
     public Times times() {
         long driftPpm = Math.max(Times.USUAL.driftPpm(), clocks.driftPpb() / 500);
@@ -578,7 +584,7 @@ public record Scenario(
                 Times.USUAL.marginNanos());
     }
 
-    /** Returns the conditions for the engine. */
+    /** Returns the nodes and the network, clock and disk conditions in the form that the simulation engine needs. */
     public Conditions conditions() {
         Graph graph = graph();
         Conditions.Network linked = graph == null ? network : network.with(graph, network.regions());

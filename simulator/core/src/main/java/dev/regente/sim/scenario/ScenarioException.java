@@ -11,7 +11,10 @@ public class ScenarioException extends RuntimeException {
         this(message, List.of());
     }
 
-    /** Creates an exception about the value at this path; null if the message includes the position. */
+    /**
+     * Creates an exception about the value at {@code path} in the scenario. The path is null if the message already
+     * includes the position.
+     */
     ScenarioException(String message, List<String> path) {
         super(message);
         this.path = path;
@@ -21,7 +24,7 @@ public class ScenarioException extends RuntimeException {
         return path;
     }
 
-    /** Creates an exception whose message includes the position in a text. */
+    /** Creates an exception whose message includes the source, line and column of the error. */
     public static ScenarioException at(String source, int line, int column, String message) {
         String place = line < 1 ? "" : ", line " + line + (column < 1 ? "" : ", column " + column);
         return new ScenarioException(source + place + ": " + message, null);

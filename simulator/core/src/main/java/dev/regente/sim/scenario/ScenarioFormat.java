@@ -64,14 +64,20 @@ public final class ScenarioFormat {
     private static final Cluster DEFAULT_CLUSTER = Cluster.DEFAULT;
     static final BlockFormat<Cluster> CLUSTER = new BlockFormat<>(
             "cluster",
-            ScenarioFormat::cluster,
+            ScenarioFormat::createCluster,
             List.of(
                     KeyFormat.of("algorithm", ValueFormats.TEXT, DEFAULT_CLUSTER, Cluster::algorithm),
                     KeyFormat.of("safety", LEVEL, DEFAULT_CLUSTER, Cluster::safety),
                     KeyFormat.optional(
-                            "nodes", ValueFormat.number("nodes", 1, Scenario.MAX_NODES), null, ScenarioFormat::count),
+                            "nodes",
+                            ValueFormat.number("nodes", 1, Scenario.MAX_NODES),
+                            null,
+                            ScenarioFormat::countIfNumberedFromOne),
                     KeyFormat.optional(
-                            "ids", ValueFormats.IDS, null, cluster -> count(cluster) == null ? cluster.ids() : null),
+                            "ids",
+                            ValueFormats.IDS,
+                            null,
+                            cluster -> countIfNumberedFromOne(cluster) == null ? cluster.ids() : null),
                     KeyFormat.optional("shuffle", ValueFormats.YES_OR_NO, false, Cluster::shuffled),
                     KeyFormat.of("down", ValueFormats.IDS, DEFAULT_CLUSTER, Cluster::down),
                     KeyFormat.of(
@@ -116,15 +122,15 @@ public final class ScenarioFormat {
     private static final BlockFormat<Workload> WORKLOAD = BlockFormat.of(
             "workload",
             Workload::new,
-            KeyFormat.written("app", ValueFormats.TEXT, "none", Workload::app),
-            KeyFormat.written("clients", ValueFormat.number("clients", 0, 10_000), 1, Workload::clients),
-            KeyFormat.written("rate", RATE, 10, Workload::perSecond),
-            KeyFormat.written("fencing", ValueFormats.YES_OR_NO, true, Workload::fencing));
+            KeyFormat.alwaysWritten("app", ValueFormats.TEXT, "none", Workload::app),
+            KeyFormat.alwaysWritten("clients", ValueFormat.number("clients", 0, 10_000), 1, Workload::clients),
+            KeyFormat.alwaysWritten("rate", RATE, 10, Workload::perSecond),
+            KeyFormat.alwaysWritten("fencing", ValueFormats.YES_OR_NO, true, Workload::fencing));
 
     private static final ValueFormat<Sweep> SWEEP = new ValueFormat<>(
             "{ nodes: [3, 5] }",
-            ScenarioFormat::sweep,
-            ScenarioFormat::text,
+            ScenarioFormat::readSweep,
+            ScenarioFormat::formatSweep,
             "{'type': 'object', 'properties': {'seeds': " + SEEDS.schema()
                     + "}, 'additionalProperties': {'type': ['array', 'object']}}");
 
@@ -175,7 +181,8 @@ public final class ScenarioFormat {
         }
         Scenario scenario = readLabelled(root);
         if (!scenario.sweep().axes().isEmpty()) {
-            // whether named nodes exist in a cluster of another size is checked when that point of the grid is run
+            // Keys that name nodes are left out here, because a sweep may change the cluster size. They are checked
+            // when each combination of values is run.
             YamlTree base = root.filterKeys(
                             key -> !Set.of("sweep", "faults", "expect").contains(key))
                     .without(List.of("cluster", "down"))
@@ -185,7 +192,7 @@ public final class ScenarioFormat {
             YamlTree whole = root.filterKeys(key -> !key.equals("sweep"));
             for (String key : axes.keys()) {
                 YamlTree changed = key.startsWith("faults.") || key.startsWith("expect.") ? whole : base;
-                values(axes.get(key)).forEach(value -> validateSweepPoint(with(changed, key, value)));
+                readAxisValues(axes.get(key)).forEach(value -> validateSweepPoint(with(changed, key, value)));
             }
         }
         return scenario;
@@ -209,7 +216,7 @@ public final class ScenarioFormat {
         } catch (UnreadFileException e) {
             throw e;
         } catch (ScenarioException e) {
-            throw new ScenarioException(NodeLabels.FROM_ZERO.errorMessage(e.getMessage()), e.path());
+            throw new ScenarioException(NodeLabels.FROM_ZERO.relabelErrorMessage(e.getMessage()), e.path());
         }
     }
 
@@ -226,7 +233,8 @@ public final class ScenarioFormat {
         try {
             readLabelled(point);
         } catch (UnreadFileException e) {
-            // Ignored: a recorded run embeds only the data files of its own sweep point, and needs no others.
+            // Ignored: a recorded run embeds only the data files of its own combination of sweep values, and needs no
+            // other files.
         }
     }
 
@@ -235,23 +243,26 @@ public final class ScenarioFormat {
      * {@code cluster.nodes}.
      */
     public static YamlTree with(YamlTree root, String key, YamlTree value) {
-        List<String> path = value.withPosition(() -> path(key));
+        List<String> path = value.withPosition(() -> resolvePath(key));
         List<String> other = path.equals(List.of("cluster", "nodes"))
                 ? List.of("cluster", "ids")
                 : path.equals(List.of("cluster", "ids")) ? List.of("cluster", "nodes") : path;
         return root.without(other).with(path, value);
     }
 
-    /** Returns the value of a key as canonical YAML on one line, with the content of files. */
+    /** Returns the value of a key as canonical YAML on one line. Data files are replaced by their content. */
     public static String value(Scenario scenario, String key) {
         YamlTree value = YamlTree.parse("the scenario", write(scenario));
-        for (String part : path(key)) {
+        for (String part : resolvePath(key)) {
             value = value.isList() ? value.items().get(Integer.parseInt(part)) : value.get(part);
         }
         return value.toFlowStyle();
     }
 
-    /** Returns those of these keys, such as {@code cluster.down}, whose values differ from their defaults. */
+    /**
+     * Returns the keys in {@code keys}, such as {@code cluster.down}, that the scenario sets to a value other than the
+     * default.
+     */
     public static List<String> given(Scenario scenario, List<String> keys) {
         return keys.stream()
                 .filter(key -> key.startsWith("cluster.")
@@ -266,7 +277,7 @@ public final class ScenarioFormat {
     }
 
     /** Returns the full path of a key, which may be given by its last part alone. */
-    static List<String> path(String key) {
+    static List<String> resolvePath(String key) {
         List<String> path = List.of(key.split("\\.", -1));
         if (SCENARIO.names().contains(path.get(0))) {
             return path;
@@ -294,12 +305,12 @@ public final class ScenarioFormat {
     }
 
     /** Returns the number of nodes if their ids are 1 to that number, in order; otherwise null. */
-    private static Integer count(Cluster cluster) {
+    private static Integer countIfNumberedFromOne(Cluster cluster) {
         int size = cluster.ids().size();
         return cluster.ids().equals(Cluster.ids(size)) ? size : null;
     }
 
-    private static Cluster cluster(BlockFormat.Values v) {
+    private static Cluster createCluster(BlockFormat.Values v) {
         String algorithm = v.next();
         String safety = v.next();
         Integer nodes = v.next();
@@ -325,16 +336,17 @@ public final class ScenarioFormat {
     }
 
     /** Returns the values of a sweep axis, which is either a list or a map with a name for each value. */
-    private static List<YamlTree> values(YamlTree axis) {
+    private static List<YamlTree> readAxisValues(YamlTree axis) {
         return axis.isMap() ? axis.keys().stream().map(axis::get).toList() : axis.items();
     }
 
-    private static Sweep sweep(YamlTree tree) {
+    private static Sweep readSweep(YamlTree tree) {
         List<Sweep.Axis> axes = new ArrayList<>();
         for (String key : tree.filterKeys(each -> !each.equals("seeds")).keys()) {
-            String path = String.join(".", tree.key(key).as(ScenarioFormat::path));
-            List<String> values =
-                    values(tree.get(key)).stream().map(YamlTree::toFlowStyle).toList();
+            String path = String.join(".", tree.key(key).as(ScenarioFormat::resolvePath));
+            List<String> values = readAxisValues(tree.get(key)).stream()
+                    .map(YamlTree::toFlowStyle)
+                    .toList();
             axes.add(new Sweep.Axis(
                     path, values, tree.get(key).isMap() ? tree.get(key).keys() : values));
         }
@@ -345,13 +357,13 @@ public final class ScenarioFormat {
         return new Sweep(axes, Long.parseLong(seeds[0]), Long.parseLong(seeds[1]));
     }
 
-    private static String text(Sweep sweep) {
+    private static String formatSweep(Sweep sweep) {
         return sweep.axes().stream()
-                .map(axis -> "\n" + axis.key() + ": " + text(axis))
+                .map(axis -> "\n" + axis.key() + ": " + formatAxis(axis))
                 .collect(Collectors.joining("", "", "\nseeds: " + sweep.firstSeed() + ".." + sweep.lastSeed()));
     }
 
-    private static String text(Sweep.Axis axis) {
+    private static String formatAxis(Sweep.Axis axis) {
         if (axis.names().equals(axis.values())) {
             return "[" + String.join(", ", axis.values()) + "]";
         }

@@ -26,7 +26,7 @@ final class SettingValueFormat {
             return text.startsWith("[")
                     && read(YamlTree.setting("", text, null)).equals(text);
         } catch (ScenarioException e) {
-            return false; // a text that begins with a bracket
+            return false; // not a list, only a string that begins with a bracket
         }
     }
 }

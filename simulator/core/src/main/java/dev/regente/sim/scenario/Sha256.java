@@ -7,7 +7,7 @@ import java.util.Arrays;
  * the hash only through an asynchronous API.
  */
 public final class Sha256 {
-    private static final int[] ROUNDS = {
+    private static final int[] ROUND_CONSTANTS = {
         0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5, //
         0xd807aa98, 0x12835b01, 0x243185be, 0x550c7dc3, 0x72be5d74, 0x80deb1fe, 0x9bdc06a7, 0xc19bf174, //
         0xe49b69c1, 0xefbe4786, 0x0fc19dc6, 0x240ca1cc, 0x2de92c6f, 0x4a7484aa, 0x5cb0a9dc, 0x76f988da, //
@@ -36,7 +36,7 @@ public final class Sha256 {
             padded[padded.length - 1 - i] = (byte) ((length * 8L) >> (8 * i));
         }
         for (int at = 0; at < padded.length; at += BLOCK) {
-            sha.add(padded, at);
+            sha.processBlock(padded, at);
         }
         StringBuilder digits = new StringBuilder();
         for (int word : sha.hash) {
@@ -47,8 +47,8 @@ public final class Sha256 {
         return digits.toString();
     }
 
-    private void add(byte[] message, int at) {
-        int[] words = new int[ROUNDS.length];
+    private void processBlock(byte[] message, int at) {
+        int[] words = new int[ROUND_CONSTANTS.length];
         for (int i = 0; i < BLOCK; i++) {
             words[i / 4] = (words[i / 4] << 8) | (message[at + i] & 255);
         }
@@ -66,7 +66,7 @@ public final class Sha256 {
             int one = s[7]
                     + (Integer.rotateRight(e, 6) ^ Integer.rotateRight(e, 11) ^ Integer.rotateRight(e, 25))
                     + ((e & s[5]) ^ (~e & s[6]))
-                    + ROUNDS[i]
+                    + ROUND_CONSTANTS[i]
                     + words[i];
             int a = s[0];
             int two = (Integer.rotateRight(a, 2) ^ Integer.rotateRight(a, 13) ^ Integer.rotateRight(a, 22))

@@ -15,7 +15,7 @@ public final class SimilarWord {
         String nearest = null;
         int least = Math.max(2, word.length() / 3) + 1;
         for (String each : known) {
-            int changes = distance(word, each);
+            int changes = editDistance(word, each);
             if (changes < least) {
                 least = changes;
                 nearest = each;
@@ -26,13 +26,13 @@ public final class SimilarWord {
                 : known.stream().filter(each -> each.startsWith(word)).findFirst();
     }
 
-    /** Returns the suggestion as the end of an error message; empty if no word is similar. */
+    /** Returns a "did you mean" suffix for an error message, or an empty string if no known word is similar. */
     public static String hint(String word, List<String> known) {
         return of(word, known).map(near -> "; did you mean \"" + near + "\"?").orElse("");
     }
 
     /** Returns the Levenshtein distance. */
-    private static int distance(String a, String b) {
+    private static int editDistance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
             row[j] = j;

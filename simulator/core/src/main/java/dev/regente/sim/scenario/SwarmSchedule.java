@@ -44,11 +44,11 @@ final class SwarmSchedule {
         WRONG_ID,
         DISK_RETURN;
 
-        boolean hitsMessages() {
+        boolean affectsMessages() {
             return compareTo(CLOG) >= 0 && compareTo(HOLD) <= 0;
         }
 
-        boolean hitsClocks() {
+        boolean affectsClocks() {
             return compareTo(SUSPEND) >= 0 && compareTo(DRIFT_CLOCK) <= 0;
         }
     }
@@ -59,7 +59,7 @@ final class SwarmSchedule {
     private final List<Fault> faults;
     private final List<Kind> kinds;
 
-    /** Draws the kinds of one schedule. */
+    /** Creates a generator for one schedule, and picks the random subset of fault kinds that the schedule uses. */
     SwarmSchedule(List<NodeId> nodes, FaultSchedules.Limits limits, Choices.Stream draw, List<Fault> faults) {
         this.nodes = nodes;
         this.limits = limits;
@@ -79,8 +79,8 @@ final class SwarmSchedule {
         boolean identities = draw.choose(8) == 7;
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         for (Kind kind : Kind.values()) {
-            boolean possible = (!kind.hitsMessages() || messages)
-                    && (!kind.hitsClocks() || clocks)
+            boolean possible = (!kind.affectsMessages() || messages)
+                    && (!kind.affectsClocks() || clocks)
                     && (kind != Kind.WRONG_ID || identities)
                     && (kind != Kind.FAIL_DISK || limits.diskFailures())
                     && (kind != Kind.DISK_RETURN || limits.returns());
@@ -96,56 +96,58 @@ final class SwarmSchedule {
 
     private void addFault(Kind kind, long at, long lasting) {
         switch (kind) {
-            case CRASH -> faults.add(new Fault.Crash(at, anyTarget(), flipCoin(), lasting));
+            case CRASH -> faults.add(new Fault.Crash(at, drawTarget(), flipCoin(), lasting));
             case CRASH_LEADER -> faults.add(new Fault.Crash(at, Target.Then.LEADER, flipCoin(), lasting));
             case POWER_CUT -> faults.add(new Fault.Crash(at, Target.Then.ALL, flipCoin(), lasting));
             case DISK_LOSS -> addDiskLoss(at, lasting);
-            case PAUSE -> faults.add(new Fault.Pause(at, anyTarget(), lasting));
+            case PAUSE -> faults.add(new Fault.Pause(at, drawTarget(), lasting));
             case PAUSE_LEADER -> faults.add(new Fault.Pause(at, Target.Then.LEADER, lasting));
-            case PARTITION -> faults.add(new Fault.Partition(at, FaultSchedules.split(nodes, draw), at + lasting));
-            case CUT -> faults.add(new Fault.Cut(at, anyLink(flipCoin()), lasting));
-            case ISOLATE -> faults.add(new Fault.Cut(at, LinkPattern.ofNode(anyNode()), lasting));
+            case PARTITION ->
+                faults.add(new Fault.Partition(at, FaultSchedules.drawPartitionGroups(nodes, draw), at + lasting));
+            case CUT -> faults.add(new Fault.Cut(at, drawLink(flipCoin()), lasting));
+            case ISOLATE -> faults.add(new Fault.Cut(at, LinkPattern.ofNode(drawNode()), lasting));
             case FLAP_LINK ->
                 faults.add(new Fault.FlapLink(
                         at,
-                        flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(true),
-                        flapNanos(),
-                        flapNanos(),
+                        flipCoin() ? LinkPattern.ofNode(drawNode()) : drawLink(true),
+                        drawFlapNanos(),
+                        drawFlapNanos(),
                         lasting));
-            case FLAP_NODE -> faults.add(new Fault.FlapNode(at, anyTarget(), flapNanos(), flapNanos(), lasting));
+            case FLAP_NODE ->
+                faults.add(new Fault.FlapNode(at, drawTarget(), drawFlapNanos(), drawFlapNanos(), lasting));
             case SLOW_NODE ->
-                faults.add(new Fault.SlowNode(at, anyTarget(), draw.between(MILLI / 10, 20 * MILLI), lasting));
+                faults.add(new Fault.SlowNode(at, drawTarget(), draw.between(MILLI / 10, 20 * MILLI), lasting));
             case SLOW_DISK ->
-                faults.add(new Fault.SlowDisk(at, anyTarget(), draw.between(MILLI, 1_000 * MILLI), lasting));
+                faults.add(new Fault.SlowDisk(at, drawTarget(), draw.between(MILLI, 1_000 * MILLI), lasting));
             case FAIL_DISK -> {
-                Target one = Target.of(anyNode());
+                Target one = Target.of(drawNode());
                 faults.add(new Fault.FailDisk(at, one));
                 faults.add(new Fault.Crash(at + lasting, one, true, MILLI));
             }
             case CLOG ->
-                faults.add(
-                        new Fault.Clog(at, flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(flipCoin()), lasting));
+                faults.add(new Fault.Clog(
+                        at, flipCoin() ? LinkPattern.ofNode(drawNode()) : drawLink(flipCoin()), lasting));
             case SLOW_LINK ->
-                faults.add(new Fault.SlowLink(at, anyLink(flipCoin()), draw.between(MILLI, 500 * MILLI), lasting));
+                faults.add(new Fault.SlowLink(at, drawLink(flipCoin()), draw.between(MILLI, 500 * MILLI), lasting));
             case DROP -> addMessageFault(at, Fault.Action.DROP, lasting);
             case DELAY -> addMessageFault(at, Fault.Action.DELAY, lasting);
             case DUPLICATE -> addMessageFault(at, Fault.Action.DUPLICATE, lasting);
             case CORRUPT -> addMessageFault(at, Fault.Action.CORRUPT, lasting);
             case HOLD -> addMessageFault(at, Fault.Action.HOLD, lasting);
-            case SUSPEND -> faults.add(new Fault.Suspend(at, anyTarget(), lasting));
-            case JUMP_CLOCK -> faults.add(new Fault.JumpClock(at, anyTarget(), draw.between(MILLI, 5_000 * MILLI)));
+            case SUSPEND -> faults.add(new Fault.Suspend(at, drawTarget(), lasting));
+            case JUMP_CLOCK -> faults.add(new Fault.JumpClock(at, drawTarget(), draw.between(MILLI, 5_000 * MILLI)));
             case DRIFT_CLOCK -> {
-                Target one = Target.of(anyNode());
+                Target one = Target.of(drawNode());
                 faults.add(new Fault.DriftClock(at, one, draw.between(0, 2 * MAX_DRIFT_PPB) - MAX_DRIFT_PPB));
                 faults.add(new Fault.DriftClock(at + lasting, one, 0));
             }
             case WRONG_ID -> addWrongId(at, lasting);
-            case DISK_RETURN -> faults.add(new Fault.Restore(at, anyTarget(), draw.between(MILLI, MILLI + at), false));
+            case DISK_RETURN -> faults.add(new Fault.Restore(at, drawTarget(), draw.between(MILLI, MILLI + at), false));
         }
     }
 
     private void addDiskLoss(long at, long lasting) {
-        Target one = Target.of(anyNode());
+        Target one = Target.of(drawNode());
         faults.add(new Fault.Crash(at, one, true, 0));
         if (limits.wipes()) {
             faults.add(new Fault.Wipe(at + MILLI / 2, one));
@@ -155,7 +157,7 @@ final class SwarmSchedule {
 
     /** Restarts a process under the id of another node, and later under its own. */
     private void addWrongId(long at, long lasting) {
-        NodeId node = anyNode();
+        NodeId node = drawNode();
         List<NodeId> others = nodes.stream().filter(id -> !id.equals(node)).toList();
         if (!others.isEmpty()) {
             Target one = Target.of(node);
@@ -168,7 +170,7 @@ final class SwarmSchedule {
     /** Adds a fault that for a while affects either all messages of a link or node, or just one of them. */
     private void addMessageFault(long at, Fault.Action action, long lasting) {
         MessagePattern messages =
-                new MessagePattern(null, flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(flipCoin()));
+                new MessagePattern(null, flipCoin() ? LinkPattern.ofNode(drawNode()) : drawLink(flipCoin()));
         int nth = draw.choose(2) * (1 + draw.choose(5));
         long by = action == Fault.Action.DELAY ? draw.between(MILLI, 1_000 * MILLI) : 0;
         faults.add(new Fault.Match(at, messages, nth, action, by, lasting));
@@ -181,19 +183,19 @@ final class SwarmSchedule {
         return draw.choose(2) == 1;
     }
 
-    private long flapNanos() {
+    private long drawFlapNanos() {
         return draw.between(10 * MILLI, 1_000 * MILLI);
     }
 
-    private NodeId anyNode() {
+    private NodeId drawNode() {
         return nodes.get(draw.choose(nodes.size()));
     }
 
-    private Target anyTarget() {
-        return FaultSchedules.target(nodes, draw);
+    private Target drawTarget() {
+        return FaultSchedules.drawTarget(nodes, draw);
     }
 
-    private LinkPattern anyLink(boolean bothWays) {
+    private LinkPattern drawLink(boolean bothWays) {
         return LinkPattern.draw(nodes, bothWays, draw);
     }
 }

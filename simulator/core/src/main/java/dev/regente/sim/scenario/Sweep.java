@@ -8,16 +8,16 @@ import java.util.Set;
  * A parameter sweep: the scenario is run for every combination of the axes' values, and each combination with every
  * seed.
  *
- * @param axes in the order of the file; the last one varies fastest
+ * @param axes the swept keys in the order of the scenario file; the last axis varies fastest
  * @param firstSeed the first seed
- * @param lastSeed the last one, included
+ * @param lastSeed the last seed, inclusive
  */
 public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
     /** The default: no axes, and the seeds 0 to 99. */
     public static final Sweep NONE = new Sweep(List.of(), 0, 99);
 
     /**
-     * One key with its values.
+     * One scenario key, with the values that the sweep tries for it.
      *
      * @param key the scenario key, written as for {@code --set}
      * @param values the values, written as for {@code --set}
@@ -43,7 +43,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
             Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
             for (String value : values) {
                 if (!seen.add(value)) {
-                    // otherwise repeated runs would count as different ones
+                    // A repeated value would make identical runs count as independent results.
                     throw new ScenarioException("sweep: " + key + " has the value " + value + " twice");
                 }
             }
@@ -56,9 +56,9 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
 
         /** Returns the full path of the key, even if it was abbreviated. */
-        private String fullKey() {
+        private String resolveFullKey() {
             try {
-                return String.join(".", ScenarioFormat.path(key));
+                return String.join(".", ScenarioFormat.resolvePath(key));
             } catch (ScenarioException e) {
                 return key; // the error is reported when the scenarios are created
             }
@@ -73,9 +73,9 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         axes = List.copyOf(axes);
         Set<String> keys = new HashSet<>(); // never iterated: its order is undefined
         for (Axis axis : axes) {
-            if (!keys.add(axis.fullKey())) {
+            if (!keys.add(axis.resolveFullKey())) {
                 throw new ScenarioException(
-                        "sweep: " + axis.fullKey() + " is given twice; put all its values in one list");
+                        "sweep: " + axis.resolveFullKey() + " is given twice; put all its values in one list");
             }
         }
         if (firstSeed < 0 || lastSeed < firstSeed) {
@@ -83,7 +83,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
     }
 
-    /** Returns the number of points of the grid. */
+    /** Returns the number of combinations of axis values. */
     public long points() {
         long points = 1;
         for (Axis axis : axes) {
@@ -92,7 +92,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         return points;
     }
 
-    /** Returns the number of seeds for each point. */
+    /** Returns the number of seeds with which each combination is run. */
     public long seeds() {
         return lastSeed - firstSeed + 1;
     }

@@ -23,11 +23,11 @@ public sealed interface Target {
 
     /** Nodes that are determined when the fault happens. */
     enum Then implements Target {
-        /** The leader, as the system sees it; no node if there is none. */
+        /** The current leader according to the simulated system. If there is no leader, the fault affects no node. */
         LEADER,
-        /** One node, drawn from those that the fault can hit. */
+        /** One random node among those to which the fault can apply. */
         RANDOM,
-        /** All nodes that the fault can hit. */
+        /** All nodes to which the fault can apply; for a crash, for example, all running nodes. */
         ALL;
 
         @Override

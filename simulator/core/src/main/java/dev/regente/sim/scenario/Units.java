@@ -33,10 +33,10 @@ public final class Units {
         for (int i = 0; i < NAMES.length; i++) {
             unit = NAMES[i].equals(matcher.group(2)) ? NANOS[i] : unit;
         }
-        return exact(text, new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
+        return toLongExact(text, new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
     }
 
-    /** Formats a duration in the largest unit that is exact. */
+    /** Formats a duration in the largest unit that needs no fraction. */
     public static String duration(long nanos) {
         for (int i = 0; i < NAMES.length; i++) {
             if (nanos != 0 && nanos % NANOS[i] == 0) {
@@ -46,7 +46,7 @@ public final class Units {
         return nanos + "ns";
     }
 
-    /** Parses a share to parts per billion. */
+    /** Parses a proportion, such as {@code 1%}, to parts per billion. */
     public static long ppb(String text) {
         if (text.equals("0")) {
             return 0;
@@ -62,10 +62,10 @@ public final class Units {
                     case "ppm" -> 1_000;
                     default -> 1;
                 };
-        return exact(text, new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
+        return toLongExact(text, new BigDecimal(matcher.group(1)).multiply(BigDecimal.valueOf(unit)));
     }
 
-    /** Formats a share in the largest unit that is exact. */
+    /** Formats a proportion in the largest unit that needs no fraction. */
     public static String share(long ppb) {
         if (ppb % 10_000_000 == 0) {
             return ppb / 10_000_000 + "%";
@@ -73,7 +73,7 @@ public final class Units {
         return ppb % 1_000 == 0 ? ppb / 1_000 + "ppm" : ppb + "ppb";
     }
 
-    private static long exact(String text, BigDecimal value) {
+    private static long toLongExact(String text, BigDecimal value) {
         try {
             return value.longValueExact();
         } catch (ArithmeticException e) {

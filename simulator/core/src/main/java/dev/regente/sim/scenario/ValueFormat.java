@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 record ValueFormat<T>(
         String example, Function<YamlTree, T> read, Function<? super T, String> write, Supplier<String> schemaText) {
     /**
-     * The named schemas that other schemas refer to. It is filled when the classes that declare formats are
+     * The named schemas that other schemas refer to. The map is filled when the classes that declare formats are
      * initialized.
      */
     static final SortedMap<String, Supplier<String>> DEFINITIONS = new TreeMap<>();
@@ -163,7 +163,7 @@ record ValueFormat<T>(
         return new ValueFormat<>(example, other, write, schemaText);
     }
 
-    /** Returns a format that reads like this one, but writes with another function. */
+    /** Returns a format that reads values in the same way, but writes them with {@code other}. */
     ValueFormat<T> writtenAs(Function<? super T, String> other) {
         return new ValueFormat<>(example, read, other, schemaText);
     }

@@ -16,17 +16,17 @@ final class ValueFormats {
 
     /** A duration or moment, which may be 0. */
     static final ValueFormat<Long> TIME = ValueFormat.of(
-                    "2s", Units::nanos, Units::duration, quantity("ns|us|ms|s|m|h"))
+                    "2s", Units::nanos, Units::duration, quantitySchema("ns|us|ms|s|m|h"))
             .named("duration");
     /** A duration of more than 0. */
     static final ValueFormat<Long> DURATION =
-            ValueFormat.of("2s", ValueFormats::positiveNanos, Units::duration, TIME.schema());
+            ValueFormat.of("2s", ValueFormats::parsePositiveNanos, Units::duration, TIME.schema());
 
-    static final ValueFormat<Long> SHARE = ValueFormat.of("1%", Units::ppb, Units::share, quantity("%|ppm|ppb"))
+    static final ValueFormat<Long> SHARE = ValueFormat.of("1%", Units::ppb, Units::share, quantitySchema("%|ppm|ppb"))
             .named("share");
     /** A probability in parts per million. */
     static final ValueFormat<Integer> PROBABILITY =
-            ValueFormat.of("1%", ValueFormats::ppm, ppm -> Units.share(ppm * 1_000L), SHARE.schema());
+            ValueFormat.of("1%", ValueFormats::parsePpm, ppm -> Units.share(ppm * 1_000L), SHARE.schema());
 
     static final ValueFormat<NodeId> ID = ValueFormat.of(
                     "5",
@@ -48,7 +48,7 @@ final class ValueFormats {
     private static final int DISTRIBUTIONS = 6;
     private static final BlockFormat<Latency.Lognormal> LOGNORMAL = BlockFormat.of(
             "lognormal",
-            ValueFormats::lognormal,
+            ValueFormats::createLognormal,
             KeyFormat.optional("median", DURATION, null, Latency.Lognormal::medianNanos),
             KeyFormat.optional("p99", DURATION, null, Latency.Lognormal::p99Nanos));
     private static final BlockFormat<Latency.Normal> NORMAL = BlockFormat.of(
@@ -68,7 +68,7 @@ final class ValueFormats {
     /** A file with measured times. */
     private record MeasuredFile(String name, String column, String unit) {}
 
-    private static final ValueFormat<MeasuredFile> MEASURED_FILE = fileOrName(BlockFormat.of(
+    private static final ValueFormat<MeasuredFile> MEASURED_FILE = acceptMapOrFileName(BlockFormat.of(
             "measured",
             MeasuredFile::new,
             KeyFormat.required("file", TEXT, MeasuredFile::name),
@@ -85,20 +85,21 @@ final class ValueFormats {
      */
     private static final ValueFormat<Latency> DISTRIBUTION = new BlockFormat<Latency>(
                     "latency",
-                    ValueFormats::distribution,
+                    ValueFormats::createDistribution,
                     List.of(
-                            distribution(
+                            distributionKey(
                                     "uniform",
-                                    TIME.list().as(ValueFormats::uniform, it -> List.of(it.loNanos(), it.hiNanos())),
+                                    TIME.list()
+                                            .as(ValueFormats::createUniform, it -> List.of(it.loNanos(), it.hiNanos())),
                                     Latency.Uniform.class),
-                            distribution(
+                            distributionKey(
                                     "exponential",
                                     DURATION.as(Latency.Exponential::new, Latency.Exponential::meanNanos),
                                     Latency.Exponential.class),
-                            distribution("lognormal", LOGNORMAL.inBraces(), Latency.Lognormal.class),
-                            distribution("normal", NORMAL.inBraces(), Latency.Normal.class),
-                            distribution("pareto", PARETO.inBraces(), Latency.Pareto.class),
-                            distribution(
+                            distributionKey("lognormal", LOGNORMAL.inBraces(), Latency.Lognormal.class),
+                            distributionKey("normal", NORMAL.inBraces(), Latency.Normal.class),
+                            distributionKey("pareto", PARETO.inBraces(), Latency.Pareto.class),
+                            distributionKey(
                                     "measured",
                                     MEASURED.as(Latency.Measured::new, Latency.Measured::nanos),
                                     Latency.Measured.class),
@@ -123,7 +124,7 @@ final class ValueFormats {
     private ValueFormats() {}
 
     /** Returns a format that accepts either a map with the file name and options, or just the file name. */
-    private static ValueFormat<MeasuredFile> fileOrName(BlockFormat<MeasuredFile> block) {
+    private static ValueFormat<MeasuredFile> acceptMapOrFileName(BlockFormat<MeasuredFile> block) {
         ValueFormat<MeasuredFile> braces = block.inBraces();
         return new ValueFormat<>(
                 "rtt.csv",
@@ -132,11 +133,11 @@ final class ValueFormats {
                 () -> ValueFormat.anyOf("{'type': 'string'}", braces.schema()));
     }
 
-    private static String quantity(String units) {
+    private static String quantitySchema(String units) {
         return "{'type': ['string', 'integer'], 'pattern': '^(0|[0-9]+(\\\\.[0-9]+)?(" + units + "))$'}";
     }
 
-    private static Latency.Lognormal lognormal(Long median, Long p99) {
+    private static Latency.Lognormal createLognormal(Long median, Long p99) {
         long half = median == null ? 5_000_000 : median;
         if (p99 != null && p99 < half) {
             throw new IllegalArgumentException("p99 must not be less than the median");
@@ -144,7 +145,7 @@ final class ValueFormats {
         return new Latency.Lognormal(half, p99 == null ? 8 * half : p99);
     }
 
-    private static Latency.Uniform uniform(List<Long> ends) {
+    private static Latency.Uniform createUniform(List<Long> ends) {
         if (ends.size() != 2 || ends.get(1) < ends.get(0)) {
             throw new IllegalArgumentException("uniform needs two durations, the shorter one first, like [1ms, 5ms]");
         }
@@ -152,7 +153,7 @@ final class ValueFormats {
     }
 
     /** Returns the optional key for one kind of distribution. */
-    private static <L extends Latency> KeyFormat<Latency, L> distribution(
+    private static <L extends Latency> KeyFormat<Latency, L> distributionKey(
             String name, ValueFormat<L> form, Class<L> kind) {
         return KeyFormat.optional(name, form, null, it -> {
             Latency drawn = it instanceof Latency.Shifted shifted ? shifted.rest() : it;
@@ -160,7 +161,7 @@ final class ValueFormats {
         });
     }
 
-    private static Latency distribution(BlockFormat.Values values) {
+    private static Latency createDistribution(BlockFormat.Values values) {
         Latency first = null;
         for (int i = 0; i < DISTRIBUTIONS; i++) {
             Latency next = values.next();
@@ -175,7 +176,7 @@ final class ValueFormats {
         return plus == 0 ? first : new Latency.Shifted(plus, first);
     }
 
-    static long positiveNanos(String text) {
+    static long parsePositiveNanos(String text) {
         long nanos = Units.nanos(text);
         if (nanos == 0) {
             throw new IllegalArgumentException("the duration must be greater than 0");
@@ -183,7 +184,7 @@ final class ValueFormats {
         return nanos;
     }
 
-    private static int ppm(String text) {
+    private static int parsePpm(String text) {
         long ppb = Units.ppb(text);
         if (ppb % 1_000 != 0 || ppb > 1_000_000_000) {
             throw new IllegalArgumentException("\"" + text

@@ -20,7 +20,9 @@ import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.reader.ReaderException;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** A parsed YAML text that knows the position of every value, with strict methods to read it. Immutable. */
+/**
+ * A parsed YAML text that knows the position of every value, with strict methods to read it. Instances are immutable.
+ */
 public final class YamlTree {
     private static final int MAX_DEPTH = 12;
     private static final Pattern PLACE = Pattern.compile("line (\\d{1,9}), column (\\d{1,9})");
@@ -35,23 +37,27 @@ public final class YamlTree {
 
     private static final String REPLACE_SPACE = "a no-break space (U+00A0 or similar); replace it with a normal space";
 
-    private final Place place;
+    private final Position place;
     private final String text;
     private final List<YamlTree> items;
     private final Map<String, Field> fields;
 
     /**
-     * A position; for a setting on the command line only the source is known.
+     * A position in a YAML text. For a value from the command line, only the source is known, and line and column are
+     * 0.
      *
      * @param files reads the files that the text names; null if the text may not refer to files
      */
-    private record Place(String source, DataFiles files, int line, int column) {
-        Place at(Mark mark) {
-            return new Place(source, files, mark.getLine() + 1, mark.getColumn() + 1);
+    private record Position(String source, DataFiles files, int line, int column) {
+        Position at(Mark mark) {
+            return new Position(source, files, mark.getLine() + 1, mark.getColumn() + 1);
         }
 
-        /** Returns the position of an event in this text; for a setting on the command line, this place itself. */
-        Place inside(Event event) {
+        /**
+         * Returns the position of an event in this text. For a value from the command line, returns this position
+         * unchanged.
+         */
+        Position positionOf(Event event) {
             return line > 0 ? at(event.getStartMark()) : this;
         }
 
@@ -61,9 +67,9 @@ public final class YamlTree {
         }
     }
 
-    private record Field(Place key, YamlTree value) {}
+    private record Field(Position key, YamlTree value) {}
 
-    private YamlTree(Place place, String text, List<YamlTree> items, Map<String, Field> fields) {
+    private YamlTree(Position place, String text, List<YamlTree> items, Map<String, Field> fields) {
         this.place = place;
         this.text = text;
         this.items = items;
@@ -71,10 +77,10 @@ public final class YamlTree {
     }
 
     /**
-     * Parses a text that names no files.
+     * Parses a text that may not refer to data files.
      *
      * @param source the name of the text in error messages
-     * @throws ScenarioException if it is not YAML, with the position
+     * @throws ScenarioException if the text is not valid YAML; the message gives the position
      */
     public static YamlTree parse(String source, String yaml) {
         return parse(source, yaml, null);
@@ -88,7 +94,7 @@ public final class YamlTree {
                 throw new ScenarioException(
                         source + ": the file is empty; a scenario starts like \"name: my scenario\"");
             }
-            Place begin = new Place(source, files, 1, 1);
+            Position begin = new Position(source, files, 1, 1);
             YamlTree tree = parse(events, 0, begin);
             if (events.next() != null) {
                 throw begin.at(events.current().getEndMark())
@@ -96,18 +102,18 @@ public final class YamlTree {
             }
             return tree;
         } catch (YAMLException e) {
-            throw syntaxError(source, yaml, e);
+            throw translateSyntaxError(source, yaml, e);
         }
     }
 
-    /** Parses a value given on the command line; {@code files} is null if it may name none. */
+    /** Parses a value given on the command line; {@code files} is null if the value may not refer to data files. */
     public static YamlTree setting(String source, String value, DataFiles files) {
         YamlEvents events = new YamlEvents(value);
         try {
             if (events.next() == null) {
                 throw new ScenarioException(source + ": there is no value after the =");
             }
-            return parse(events, 0, new Place(source, files, 0, 0));
+            return parse(events, 0, new Position(source, files, 0, 0));
         } catch (YAMLException e) {
             throw new ScenarioException(source + ": the value is not YAML");
         }
@@ -117,7 +123,7 @@ public final class YamlTree {
      * Converts a SnakeYAML error, which has several lines with positions and quoted source, into a one-line message
      * with a position.
      */
-    private static ScenarioException syntaxError(String source, String yaml, YAMLException e) {
+    private static ScenarioException translateSyntaxError(String source, String yaml, YAMLException e) {
         Matcher tab = TAB.matcher(yaml);
         if (tab.find()) {
             int line = yaml.substring(0, tab.end()).split("\n").length;
@@ -159,26 +165,27 @@ public final class YamlTree {
      *
      * @param key the position of this value's key, for errors that concern a whole block
      */
-    private static YamlTree parse(YamlEvents events, int depth, Place key) {
+    private static YamlTree parse(YamlEvents events, int depth, Position key) {
         Event begin = events.current();
         boolean collection = begin.is(Event.ID.MappingStart) || begin.is(Event.ID.SequenceStart);
-        Place here = collection ? key : key.inside(begin);
+        Position here = collection ? key : key.positionOf(begin);
         if (depth > MAX_DEPTH) {
             throw here.error("the YAML is nested deeper than the limit of " + MAX_DEPTH + " levels");
         }
         if (begin.is(Event.ID.MappingStart)) {
             Map<String, Field> fields = new LinkedHashMap<>();
             while (!events.next().is(Event.ID.MappingEnd)) {
-                Place its = key.inside(events.current());
+                Position keyPosition = key.positionOf(events.current());
                 if (!(events.current() instanceof ScalarEvent name)) {
-                    throw its.error("a key must be a single word or text, not a list or map");
+                    throw keyPosition.error("a key must be a single word or text, not a list or map");
                 }
                 if (NO_BREAK_SPACE.matcher(name.getValue()).lookingAt()) {
-                    throw its.error("this is " + REPLACE_SPACE);
+                    throw keyPosition.error("this is " + REPLACE_SPACE);
                 }
                 events.next();
-                if (fields.put(name.getValue(), new Field(its, parse(events, depth + 1, its))) != null) {
-                    throw its.error("the key \"" + name.getValue() + "\" appears twice; remove one");
+                if (fields.put(name.getValue(), new Field(keyPosition, parse(events, depth + 1, keyPosition)))
+                        != null) {
+                    throw keyPosition.error("the key \"" + name.getValue() + "\" appears twice; remove one");
                 }
             }
             return new YamlTree(here, null, null, fields);
@@ -186,7 +193,7 @@ public final class YamlTree {
         if (begin.is(Event.ID.SequenceStart)) {
             List<YamlTree> items = new ArrayList<>();
             while (!events.next().is(Event.ID.SequenceEnd)) {
-                items.add(parse(events, depth + 1, key.inside(events.current())));
+                items.add(parse(events, depth + 1, key.positionOf(events.current())));
             }
             return new YamlTree(here, null, items, null);
         }
@@ -224,12 +231,12 @@ public final class YamlTree {
      * @param path the keys that enclose this value
      * @param change receives the enclosing keys and a scalar or key, and returns its replacement
      */
-    YamlTree rewritten(List<String> path, BiFunction<List<String>, String, String> change) {
+    YamlTree mapScalars(List<String> path, BiFunction<List<String>, String, String> change) {
         if (items != null) {
             return new YamlTree(
                     place,
                     null,
-                    items.stream().map(item -> item.rewritten(path, change)).toList(),
+                    items.stream().map(item -> item.mapScalars(path, change)).toList(),
                     null);
         } else if (fields == null) {
             return new YamlTree(place, change.apply(path, text), null, null);
@@ -240,7 +247,7 @@ public final class YamlTree {
             below.add(key);
             others.put(
                     change.apply(path, key),
-                    new Field(field.key(), field.value().rewritten(below, change)));
+                    new Field(field.key(), field.value().mapScalars(below, change)));
         });
         return new YamlTree(place, null, null, others);
     }
@@ -340,7 +347,10 @@ public final class YamlTree {
         return withPosition(() -> parse.apply(value));
     }
 
-    /** Runs {@code create}; an error without a position gets that of this value. */
+    /**
+     * Runs {@code create}. If it throws an error that has no position yet, adds the position of this value to the
+     * error.
+     */
     <T> T withPosition(Supplier<T> create) {
         try {
             return create.get();

@@ -39,7 +39,7 @@ public record Answer(
         return sent.values().stream().mapToLong(Long::longValue).sum();
     }
 
-    /** Returns the answer as plain values, for a report in JSON. */
+    /** Converts the result to a map of plain values, for a JSON report. */
     public Map<String, Object> report() {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("leadersAtEnd", leaders);

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Watches a run and computes its {@link Answer}. Keeps no events, so the run may have any length. */
+/** Watches a run and computes its {@link Answer}. The recorder stores no events, so the run may have any length. */
 public final class AnswerRecorder implements Checker {
     private final Optional<SimulatedAlgorithm> algorithm;
     private final NodeLabels labels;
@@ -34,7 +34,7 @@ public final class AnswerRecorder implements Checker {
     private World world;
     private long delivered;
     private long routine;
-    private long underWay;
+    private long inTransit;
     private long electionStartNanos;
     /** Whether the nodes have agreed since the last election began. */
     private boolean decided = true;
@@ -57,8 +57,8 @@ public final class AnswerRecorder implements Checker {
     }
 
     /**
-     * Returns whether a scenario runs an algorithm as courses teach it: one without heartbeats, or of the level
-     * {@code classic}.
+     * Returns whether a scenario runs an algorithm as courses teach it: either without heartbeats, or at the safety
+     * level {@code classic}.
      */
     public static boolean isExercise(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
@@ -67,7 +67,7 @@ public final class AnswerRecorder implements Checker {
     }
 
     /** Returns whether textbooks count this message; they exclude heartbeats and acknowledgements. */
-    boolean counts(Occurrence event, String type, Object message) {
+    boolean isCounted(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
                 && !MessageLabel.isRoutine(type)
                 && (algorithm.isEmpty() || algorithm.get().purpose(message) != SystemRun.Purpose.LIVENESS);
@@ -84,17 +84,17 @@ public final class AnswerRecorder implements Checker {
     @Override
     public void after(Occurrence event, World now) {
         world = now;
-        disturbed |= disturbs(event);
-        boolean atRest = decided && underWay == 0 && disturbed;
+        disturbed |= canTriggerElection(event);
+        boolean atRest = decided && inTransit == 0 && disturbed;
         view.after(event, now);
-        boolean arrives = event.message() != null && counts(event, event.messageType(), event.message());
+        boolean arrives = event.message() != null && isCounted(event, event.messageType(), event.message());
         boolean received = arrives && event.kind() == Occurrence.Kind.RECEIVED;
-        underWay -= arrives ? 1 : 0;
+        inTransit -= arrives ? 1 : 0;
         delivered += received ? 1 : 0;
-        boolean sends = countSent(event);
+        boolean sends = recordSentMessages(event);
         boolean elected = event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
-        boolean ownAct = event.message() == null && (sends || (elected && event.atNanos() > 0));
-        if (ownAct && atRest) {
+        boolean actsSpontaneously = event.message() == null && (sends || (elected && event.atNanos() > 0));
+        if (actsSpontaneously && atRest) {
             electionStartNanos = event.atNanos();
             turnarounds.add(0L);
             decided = false;
@@ -102,14 +102,14 @@ public final class AnswerRecorder implements Checker {
         disturbed &= !sends && !received;
         if ((received || elected) && !turnarounds.isEmpty()) {
             turnarounds.set(turnarounds.size() - 1, event.atNanos() - electionStartNanos);
-            decided |= view.agreedLeader(now) != null && (elected || underWay == 0);
+            decided |= view.agreedLeader(now) != null && (elected || inTransit == 0);
         }
         if (elected && view.leaders(now).size() > 1) {
             rivals.addAll(view.leaders(now));
         }
     }
 
-    private static boolean disturbs(Occurrence event) {
+    private static boolean canTriggerElection(Occurrence event) {
         return switch (event.kind()) {
             case STARTED, ASKED, CRASHED, PAUSED, NETWORK, LINK_DOWN -> true;
             default -> event.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
@@ -117,13 +117,13 @@ public final class AnswerRecorder implements Checker {
     }
 
     /** Adds the event's sent messages to the totals. Returns whether any of them is an election message. */
-    private boolean countSent(Occurrence event) {
+    private boolean recordSentMessages(Occurrence event) {
         boolean sends = false;
         for (Occurrence.Sent each : event.sent()) {
-            if (counts(event, each.type(), each.message())) {
+            if (isCounted(event, each.type(), each.message())) {
                 sends = true;
                 sent.merge(each.type(), 1L, Long::sum);
-                underWay += switch (each.fate()) {
+                inTransit += switch (each.fate()) {
                     case LOST, CUT -> 0;
                     case DOUBLED -> 2;
                     default -> 1;
@@ -135,7 +135,7 @@ public final class AnswerRecorder implements Checker {
         return sends;
     }
 
-    /** Returns the answer; call it after the run. */
+    /** Computes the result of the exercise. Call this method after the run has ended. */
     public Answer answer() {
         List<NodeId> leaders = world == null ? List.of() : view.leaders(world);
         List<NodeId> dissenters = leaders.size() != 1
@@ -145,18 +145,18 @@ public final class AnswerRecorder implements Checker {
                         .sorted()
                         .toList();
         return new Answer(
-                labels(leaders),
-                labels(dissenters),
-                labels(rivals),
+                toLabels(leaders),
+                toLabels(dissenters),
+                toLabels(rivals),
                 sent,
                 delivered,
                 routine,
                 turnarounds,
                 latencyNanos,
-                underWay > 0);
+                inTransit > 0);
     }
 
-    private List<Integer> labels(Collection<NodeId> nodes) {
+    private List<Integer> toLabels(Collection<NodeId> nodes) {
         return nodes.stream().map(labels::label).toList();
     }
 }

@@ -43,7 +43,7 @@ record ArrowStyle(String colour, double width, String dashes) {
         return styles;
     }
 
-    /** Returns this style for a crowded panel. */
+    /** Returns a copy with a thinner line, for a panel with many arrows. */
     ArrowStyle thinner() {
         return new ArrowStyle(colour, width * 0.6, dashes);
     }
@@ -52,10 +52,10 @@ record ArrowStyle(String colour, double width, String dashes) {
     void draw(Drawing drawing, Point from, Point bend, Point tip) {
         Point back = tip.towards(bend);
         Point base = tip.plus(back, 10 + width);
-        drawing.line("M" + from + "Q" + bend + " " + base.plus(back, -1), colour, width, dashes);
-        drawing.shape(
-                "M" + tip + "L" + base.plus(back.left(), 3.5 + width * 0.8) + "L"
-                        + base.plus(back.left(), -3.5 - width * 0.8),
+        drawing.drawLine("M" + from + "Q" + bend + " " + base.plus(back, -1), colour, width, dashes);
+        drawing.fillShape(
+                "M" + tip + "L" + base.plus(back.turnLeft(), 3.5 + width * 0.8) + "L"
+                        + base.plus(back.turnLeft(), -3.5 - width * 0.8),
                 colour);
     }
 }

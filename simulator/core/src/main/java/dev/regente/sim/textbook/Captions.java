@@ -23,7 +23,7 @@ public record Captions(boolean portuguese) {
     public String heading(Round round) {
         return round.number() == 0
                 ? localize("Before the election", "Antes da eleição")
-                : localize("Round ", "Rodada ") + round.number() + " (" + number(round.atNanos() / 1e6) + " ms)";
+                : localize("Round ", "Rodada ") + round.number() + " (" + formatNumber(round.atNanos() / 1e6) + " ms)";
     }
 
     /** Describes a round in sentences. Nodes that do the same thing share a sentence. */
@@ -43,21 +43,24 @@ public record Captions(boolean portuguese) {
                 .computeIfAbsent(new Step(step.action(), 0, step.what(), List.copyOf(others)), key -> new TreeSet<>())
                 .add(step.node()));
         List<String> sentences = new ArrayList<>();
-        nodesByStep.forEach((step, nodes) -> sentences.add(sentence(step, nodes)));
+        nodesByStep.forEach((step, nodes) -> sentences.add(formatSentence(step, nodes)));
         return sentences;
     }
 
-    private String sentence(Step step, Set<Integer> nodes) {
-        String pattern = portuguese ? inPortuguese(step.action()) : inEnglish(step.action());
+    private String formatSentence(Step step, Set<Integer> nodes) {
+        String pattern = portuguese ? portuguesePattern(step.action()) : englishPattern(step.action());
         // {what} is replaced last, because a student's message text may itself look like a placeholder.
         return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
-                .replace("{nodes}", list(nodes))
-                .replace("{others}", list(step.others()))
+                .replace("{nodes}", formatList(nodes))
+                .replace("{others}", formatList(step.others()))
                 .replace("{what}", step.what());
     }
 
-    /** Returns a pattern, with the singular and plural of a word in angle brackets. */
-    private static String inEnglish(Action action) {
+    /**
+     * Returns the English sentence pattern for an action. Angle brackets enclose the singular and plural forms of a
+     * word.
+     */
+    private static String englishPattern(Action action) {
         return switch (action) {
             case WAS_LEADER -> "{nodes} was the leader so far.";
             case IS_DOWN -> "{nodes} <is|are> down.";
@@ -80,7 +83,7 @@ public record Captions(boolean portuguese) {
         };
     }
 
-    private static String inPortuguese(Action action) {
+    private static String portuguesePattern(Action action) {
         return switch (action) {
             case WAS_LEADER -> "{nodes} era o líder até aqui.";
             case IS_DOWN -> "{nodes} <está|estão> fora do ar.";
@@ -106,19 +109,19 @@ public record Captions(boolean portuguese) {
     /** Returns the result in lines: the leader, the number of messages, and the duration. */
     public List<String> answer(Answer answer) {
         List<String> lines = new ArrayList<>();
-        lines.add(localize("Leader: ", "Líder: ") + leader(answer) + ".");
-        lines.add(messages(answer));
+        lines.add(localize("Leader: ", "Líder: ") + describeLeader(answer) + ".");
+        lines.add(describeMessages(answer));
         if (answer.unfinished()) {
             lines.add(localize(
                     "Turnaround: unknown; messages are still under way when the run ends.",
                     "Duração: desconhecida; ainda há mensagens em trânsito no fim da execução."));
         } else if (!answer.turnaroundNanos().isEmpty()) {
-            lines.add(turnaround(answer));
+            lines.add(describeTurnaround(answer));
         }
         return lines;
     }
 
-    private String leader(Answer answer) {
+    private String describeLeader(Answer answer) {
         if (answer.leaders().size() != 1) {
             return problem(answer).orElseThrow();
         }
@@ -139,7 +142,7 @@ public record Captions(boolean portuguese) {
         if (answer.leaders().isEmpty()) {
             return Optional.of(localize("nobody leads at the end", "ninguém lidera no fim"));
         } else if (answer.leaders().size() > 1) {
-            return Optional.of(list(answer.leaders())
+            return Optional.of(formatList(answer.leaders())
                     + localize(" lead at the same time at the end", " lideram ao mesmo tempo no fim"));
         }
         List<String> problems = new ArrayList<>();
@@ -147,16 +150,17 @@ public record Captions(boolean portuguese) {
             String verb = answer.dissenters().size() == 1
                     ? localize(" does not follow ", " não reconhece ")
                     : localize(" do not follow ", " não reconhecem ");
-            problems.add(list(answer.dissenters()) + verb + answer.leaders().get(0));
+            problems.add(
+                    formatList(answer.dissenters()) + verb + answer.leaders().get(0));
         }
         if (!answer.rivals().isEmpty()) {
-            problems.add(list(answer.rivals())
+            problems.add(formatList(answer.rivals())
                     + localize(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
         }
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 
-    private String messages(Answer answer) {
+    private String describeMessages(Answer answer) {
         String routine = localize(" Not counted: ", " Fora da contagem: ")
                 + answer.routine()
                 + localize(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
@@ -176,14 +180,15 @@ public record Captions(boolean portuguese) {
                 + (types.isEmpty() ? "" : " (" + String.join(", ", types) + ")");
     }
 
-    private String turnaround(Answer answer) {
+    private String describeTurnaround(Answer answer) {
         List<Long> nanos = answer.turnaroundNanos();
         String what = nanos.size() == 1
                 ? localize("Turnaround: ", "Duração: ")
                 : localize(
                         "Turnaround of the " + nanos.size() + " elections: ",
                         "Duração das " + nanos.size() + " eleições: ");
-        String millis = list(nanos.stream().map(each -> number(each / 1e6)).toList()) + " ms";
+        String millis =
+                formatList(nanos.stream().map(each -> formatNumber(each / 1e6)).toList()) + " ms";
         if (answer.latencyNanos() == 0) {
             return what + millis + ".";
         }
@@ -191,17 +196,17 @@ public record Captions(boolean portuguese) {
                 ? localize(" latency (", " latência (")
                 : localize(" latencies (", " latências (");
         return what
-                + list(nanos.stream()
-                        .map(each -> number((double) each / answer.latencyNanos()))
+                + formatList(nanos.stream()
+                        .map(each -> formatNumber((double) each / answer.latencyNanos()))
                         .toList()) + unit + millis + ").";
     }
 
-    /** Returns the text in this language. */
+    /** Returns the English or the Portuguese text, according to the language of these captions. */
     String localize(String english, String inPortuguese) {
         return portuguese ? inPortuguese : english;
     }
 
-    private String list(Collection<?> items) {
+    private String formatList(Collection<?> items) {
         List<String> words = new ArrayList<>(
                 items.stream().limit(MAX_LISTED).map(Object::toString).toList());
         if (items.size() > MAX_LISTED) {
@@ -215,7 +220,7 @@ public record Captions(boolean portuguese) {
     }
 
     /** Formats a number with up to three decimals. */
-    private String number(double value) {
+    private String formatNumber(double value) {
         long thousandths = Math.round(value * 1000);
         String decimals = Long.toString(1000 + thousandths % 1000).substring(1).replaceAll("0+$", "");
         return thousandths / 1000 + (decimals.isEmpty() ? "" : localize(".", ",") + decimals);

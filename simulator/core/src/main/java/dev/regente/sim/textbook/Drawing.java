@@ -11,33 +11,33 @@ final class Drawing {
 
     private final StringBuilder body = new StringBuilder();
 
-    /** Opens a group with these attributes and this tooltip; {@link #end} closes it. */
-    void group(String attributes, String title) {
+    /** Opens a group with these attributes and this tooltip; {@link #endGroup} closes it. */
+    void beginGroup(String attributes, String title) {
         body.append("<g " + attributes + ">" + (title.isEmpty() ? "" : "<title>" + escape(title) + "</title>") + "\n");
     }
 
-    void end() {
+    void endGroup() {
         body.append("</g>\n");
     }
 
     /** Draws a line; {@code dashes} is empty for a solid one. */
-    void line(String path, String colour, double width, String dashes) {
-        body.append("<path d=\"" + path + "\" fill=\"none\"" + stroke(colour, width, dashes) + "/>\n");
+    void drawLine(String path, String colour, double width, String dashes) {
+        body.append("<path d=\"" + path + "\" fill=\"none\"" + formatStroke(colour, width, dashes) + "/>\n");
     }
 
-    void shape(String path, String fill) {
+    void fillShape(String path, String fill) {
         body.append("<path d=\"" + path + "Z\" fill=\"" + fill + "\"/>\n");
     }
 
-    void circle(Point centre, double radius, String fill, String colour, double width) {
-        body.append("<circle cx=\"" + number(centre.x()) + "\" cy=\"" + number(centre.y()) + "\" r=\"" + number(radius)
-                + "\" fill=\"" + fill + "\"" + stroke(colour, width, "") + "/>\n");
+    void drawCircle(Point centre, double radius, String fill, String colour, double width) {
+        body.append("<circle cx=\"" + formatNumber(centre.x()) + "\" cy=\"" + formatNumber(centre.y()) + "\" r=\""
+                + formatNumber(radius) + "\" fill=\"" + fill + "\"" + formatStroke(colour, width, "") + "/>\n");
     }
 
-    void cross(Point centre, double reach, String colour, double width) {
+    void drawCross(Point centre, double reach, String colour, double width) {
         Point down = new Point(1, 1);
         Point up = new Point(1, -1);
-        line(
+        drawLine(
                 "M" + centre.plus(down, -reach) + "L" + centre.plus(down, reach) + "M" + centre.plus(up, -reach) + "L"
                         + centre.plus(up, reach),
                 colour,
@@ -45,19 +45,19 @@ final class Drawing {
                 "");
     }
 
-    void rectangle(double x, double y, double width, double height, String fill) {
-        body.append("<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
-                + number(height) + "\" fill=\"" + fill + "\"/>\n");
+    void fillRectangle(double x, double y, double width, double height, String fill) {
+        body.append("<rect x=\"" + formatNumber(x) + "\" y=\"" + formatNumber(y) + "\" width=\"" + formatNumber(width)
+                + "\" height=\"" + formatNumber(height) + "\" fill=\"" + fill + "\"/>\n");
     }
 
-    /** Writes a line of text that begins at this point of its base line. */
-    void text(double x, double y, String text, int size, boolean bold) {
-        text(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
+    /** Writes a line of text whose baseline begins at ({@code x}, {@code y}). */
+    void drawText(double x, double y, String text, int size, boolean bold) {
+        drawText(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
     }
 
     /** Writes a line of bold text centred on this point. */
-    void centred(Point centre, String text, int size, String colour) {
-        text(
+    void drawCentredText(Point centre, String text, int size, String colour) {
+        drawText(
                 centre.x(),
                 centre.y() + size * 0.35,
                 text,
@@ -65,15 +65,15 @@ final class Drawing {
                 " fill=\"" + colour + "\" font-weight=\"bold\" text-anchor=\"middle\"");
     }
 
-    private void text(double x, double y, String text, int size, String attributes) {
-        body.append("<text x=\"" + number(x) + "\" y=\"" + number(y) + "\" font-size=\"" + size + "\"" + attributes
-                + ">" + escape(text) + "</text>\n");
+    private void drawText(double x, double y, String text, int size, String attributes) {
+        body.append("<text x=\"" + formatNumber(x) + "\" y=\"" + formatNumber(y) + "\" font-size=\"" + size + "\""
+                + attributes + ">" + escape(text) + "</text>\n");
     }
 
-    /** Returns the document, on white paper. */
-    String svg(double width, double height, String title) {
-        String w = number(width);
-        String h = number(height);
+    /** Returns the complete SVG document, with a white background. */
+    String toSvg(double width, double height, String title) {
+        String w = formatNumber(width);
+        String h = formatNumber(height);
         return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + w + "\" height=\"" + h + "\" viewBox=\"0 0 " + w
                 + " " + h
                 + "\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n<title>" + escape(title)
@@ -81,13 +81,13 @@ final class Drawing {
                 + "<rect width=\"" + w + "\" height=\"" + h + "\" fill=\"" + PAPER + "\"/>\n" + body + "</svg>\n";
     }
 
-    private static String stroke(String colour, double width, String dashes) {
-        return " stroke=\"" + colour + "\" stroke-width=\"" + number(width) + "\""
+    private static String formatStroke(String colour, double width, String dashes) {
+        return " stroke=\"" + colour + "\" stroke-width=\"" + formatNumber(width) + "\""
                 + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
     }
 
     /** Estimates the width of a text in Arial, erring on the wide side. */
-    static double width(String text, int size) {
+    static double estimateWidth(String text, int size) {
         double letters = 0;
         for (int i = 0; i < text.length(); i++) {
             char letter = text.charAt(i);
@@ -102,13 +102,16 @@ final class Drawing {
         return letters * size;
     }
 
-    /** Breaks a text into lines of at most this width: at spaces, else after commas, else anywhere. */
+    /**
+     * Breaks a text into lines of at most this width. It breaks at spaces if possible, otherwise after commas, and
+     * otherwise within a word.
+     */
     static List<String> wrap(String text, int size, double width) {
         List<String> lines = new ArrayList<>();
         String rest = text;
-        while (width(rest, size) > width) {
+        while (estimateWidth(rest, size) > width) {
             int fits = 1;
-            while (width(rest.substring(0, fits + 1), size) <= width) {
+            while (estimateWidth(rest.substring(0, fits + 1), size) <= width) {
                 fits++;
             }
             int space = rest.lastIndexOf(' ', fits);
@@ -123,7 +126,7 @@ final class Drawing {
     }
 
     /** Formats a coordinate with at most one decimal, with the same result on the JVM and in a browser. */
-    static String number(double pixels) {
+    static String formatNumber(double pixels) {
         long tenths = Math.abs(Math.round(pixels * 10));
         return (pixels < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
     }

@@ -8,13 +8,13 @@ import java.util.Map;
 
 /** Draws an election as textbooks do, in SVG: a captioned panel for each round, a legend, and the totals. */
 public final class Figure {
-    /** The most nodes that are legible on a circle. */
+    /** The maximum number of nodes that are legible on a circle. */
     public static final int MAX_NODES = 12;
 
-    /** The most panels of one figure. The longest election of a ring of twelve has 36 rounds. */
+    /** The maximum number of panels in one figure. The longest election of a ring of twelve has 36 rounds. */
     public static final int MAX_PANELS = 40;
 
-    /** The most panels that are legible on one slide. */
+    /** The maximum number of panels that are legible on one slide. */
     public static final int SLIDE_PANELS = 6;
 
     private static final int MARGIN = 24;
@@ -71,10 +71,14 @@ public final class Figure {
     public String panel(Round round) {
         Drawing drawing = new Drawing();
         new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
-        return drawing.svg(panelWidth, drawLegend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
+        return drawing.toSvg(
+                panelWidth, drawLegend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
     }
 
-    /** Draws the rounds with these numbers, but at most {@value #MAX_PANELS}. */
+    /**
+     * Draws the rounds from {@code first} to {@code last}, at most {@value #MAX_PANELS} of them, and returns the SVG
+     * document.
+     */
     public String of(int first, int last) {
         List<Round> part = rounds.part(first, last);
         List<Round> shown =
@@ -85,45 +89,45 @@ public final class Figure {
         double y = MARGIN;
         for (String line : Drawing.wrap(rounds.name(), 28, width - 2 * MARGIN - 20)) {
             y += 32;
-            drawing.text(MARGIN, y - 8, line, 26, true);
+            drawing.drawText(MARGIN, y - 8, line, 26, true);
         }
         for (int begin = 0; begin < shown.size(); begin += columns) {
             y = drawRow(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
         }
-        drawRule(drawing, y + 10, width);
+        drawSeparator(drawing, y + 10, width);
         y = drawLegend(drawing, y + 42, width, TEXT_SIZE);
-        for (String total : totals(shown)) {
+        for (String total : describeTotals(shown)) {
             for (String line : Drawing.wrap(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
                 y += LINE + 3;
-                drawing.text(MARGIN, y, line, TEXT_SIZE + 2, false);
+                drawing.drawText(MARGIN, y, line, TEXT_SIZE + 2, false);
             }
         }
-        return drawing.svg(width, y + MARGIN, rounds.name());
+        return drawing.toSvg(width, y + MARGIN, rounds.name());
     }
 
     /** Draws panels side by side, and returns the y coordinate of their bottom. */
     private double drawRow(Drawing drawing, List<Round> row, double top, double width) {
-        drawRule(drawing, top, width);
+        drawSeparator(drawing, top, width);
         int mostLines = 0;
         for (int column = 0; column < row.size(); column++) {
             Round round = row.get(column);
-            drawing.group(
+            drawing.beginGroup(
                     "class=\"round\" transform=\"translate(" + new Point(MARGIN + column * panelWidth, top + 12)
                             + ")\"",
                     "");
             new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
-            drawing.text(16, Panel.HEIGHT + LINE, captions.heading(round), TEXT_SIZE, true);
-            List<String> lines = caption(round);
+            drawing.drawText(16, Panel.HEIGHT + LINE, captions.heading(round), TEXT_SIZE, true);
+            List<String> lines = wrapCaption(round);
             for (int i = 0; i < lines.size(); i++) {
-                drawing.text(16, Panel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
+                drawing.drawText(16, Panel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
             }
-            drawing.end();
+            drawing.endGroup();
             mostLines = Math.max(mostLines, lines.size());
         }
         return top + Panel.HEIGHT + LINE * (mostLines + 2);
     }
 
-    private List<String> caption(Round round) {
+    private List<String> wrapCaption(Round round) {
         List<String> lines = new ArrayList<>();
         captions.sentences(round).forEach(sentence -> lines.addAll(Drawing.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
         if (lines.size() > MAX_CAPTION_LINES) {
@@ -133,8 +137,8 @@ public final class Figure {
         return lines;
     }
 
-    private static void drawRule(Drawing drawing, double y, double width) {
-        drawing.line("M" + new Point(MARGIN, y) + "L" + new Point(width - MARGIN, y), "#c9cdd2", 1, "");
+    private static void drawSeparator(Drawing drawing, double y, double width) {
+        drawing.drawLine("M" + new Point(MARGIN, y) + "L" + new Point(width - MARGIN, y), "#c9cdd2", 1, "");
     }
 
     /** Draws the legend for arrows and nodes, and returns the y coordinate of its bottom. */
@@ -178,19 +182,19 @@ public final class Figure {
 
         /** Adds an entry's text with space for its symbol on the left, and returns the centre of that space. */
         Point add(String text, double symbolWidth) {
-            double needed = symbolWidth + 8 + Drawing.width(text, size);
+            double needed = symbolWidth + 8 + Drawing.estimateWidth(text, size);
             if (x > MARGIN && x + needed > width - MARGIN) {
                 x = MARGIN;
                 y += size * 1.7;
             }
             Point symbol = new Point(x + symbolWidth / 2, y);
-            drawing.text(x + symbolWidth + 8, y + size * 0.35, text, size, false);
+            drawing.drawText(x + symbolWidth + 8, y + size * 0.35, text, size, false);
             x += needed + size;
             return symbol;
         }
     }
 
-    private List<String> totals(List<Round> shown) {
+    private List<String> describeTotals(List<Round> shown) {
         List<String> lines = new ArrayList<>();
         int all = rounds.all().size();
         if (shown.size() < all) {

@@ -13,8 +13,8 @@ final class Panel {
     private static final int LABEL_SIZE = 16;
     private static final int LABEL_LINE = 18;
     /**
-     * Up to this many arrows, all get a label. With more, only messages with content get one, and the legend explains
-     * the rest.
+     * If a panel has at most this many arrows, every arrow gets a label. In a fuller panel only messages with content
+     * are labelled, and the legend explains the other arrows.
      */
     private static final int FEW_ARROWS = 7;
 
@@ -30,7 +30,7 @@ final class Panel {
     private final Point centre;
     private final double radius;
     private final double nodeRadius;
-    private final List<Box> taken = new ArrayList<>();
+    private final List<Box> occupied = new ArrayList<>();
 
     private record Curve(Arrow arrow, Point from, Point bend, Point tip) {
         Point at(double share) {
@@ -64,7 +64,7 @@ final class Panel {
 
     void draw(boolean isRing) {
         if (isRing) {
-            drawing.circle(centre, radius, "none", "#c9cdd2", 1.2);
+            drawing.drawCircle(centre, radius, "none", "#c9cdd2", 1.2);
         }
         drawPartition();
         List<Curve> curves = new ArrayList<>();
@@ -74,15 +74,15 @@ final class Panel {
                         .filter(each -> each.arrow().from() == arrow.from()
                                 && each.arrow().to() == arrow.to())
                         .count();
-                curves.add(curve(arrow, earlier));
+                curves.add(computeCurve(arrow, earlier));
             }
         }
         curves.forEach(this::drawArrow);
         for (int node : nodes) {
-            drawing.group("data-node=\"" + node + "\"", "");
-            drawNode(drawing, place(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
-            drawing.end();
-            taken.add(new Box(place(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
+            drawing.beginGroup("data-node=\"" + node + "\"", "");
+            drawNode(drawing, positionOf(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
+            drawing.endGroup();
+            occupied.add(new Box(positionOf(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
         }
         List<Arrow> labelled = new ArrayList<>();
         for (Curve curve : curves) {
@@ -98,7 +98,7 @@ final class Panel {
         }
     }
 
-    private Point place(int node) {
+    private Point positionOf(int node) {
         return centre.plus(Point.onCircle((double) nodes.indexOf(node) / nodes.size()), radius);
     }
 
@@ -107,7 +107,7 @@ final class Panel {
         for (int i = 0; i < nodes.size(); i++) {
             List<Integer> pair = List.of(nodes.get(i), nodes.get((i + 1) % nodes.size()));
             if (round.sides().stream().noneMatch(side -> side.containsAll(pair))) {
-                drawing.line(
+                drawing.drawLine(
                         "M" + centre + "L" + centre.plus(Point.onCircle((i + 0.5) / nodes.size()), radius + 32),
                         "#c9cdd2",
                         7,
@@ -120,23 +120,27 @@ final class Panel {
      * Computes the curve of an arrow. It follows the ring, avoids the nodes that it passes, and keeps to the left of an
      * arrow in the opposite direction.
      */
-    private Curve curve(Arrow arrow, long earlier) {
-        Point from = place(arrow.from());
-        Point to = place(arrow.to());
+    private Curve computeCurve(Arrow arrow, long earlier) {
+        Point from = positionOf(arrow.from());
+        Point to = positionOf(arrow.to());
         if (arrow.from() == arrow.to()) {
             Point inwards = from.towards(centre);
             Point edge = from.plus(inwards, nodeRadius - 2);
             return new Curve(
-                    arrow, edge.plus(inwards.left(), 12), edge.plus(inwards, 70), edge.plus(inwards.left(), -12));
+                    arrow,
+                    edge.plus(inwards.turnLeft(), 12),
+                    edge.plus(inwards, 70),
+                    edge.plus(inwards.turnLeft(), -12));
         }
         Point middle = from.between(to, 0.5);
         int apart = Math.abs(nodes.indexOf(arrow.from()) - nodes.indexOf(arrow.to()));
         int steps = Math.min(apart, nodes.size() - apart);
-        double depth = radius - middle.distance(centre);
+        double depth = radius - middle.distanceTo(centre);
         boolean isAnswered =
                 round.arrows().stream().anyMatch(other -> other.from() == arrow.to() && other.to() == arrow.from());
         double aside = steps == 1 ? Math.min(2 * depth, 44) : 0;
-        Point bend = middle.plus(from.towards(to).left(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
+        Point bend =
+                middle.plus(from.towards(to).turnLeft(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
         if (steps > 1) {
             bend = bend.plus(middle.towards(centre), 0.7 * Math.max(0, 72 - depth));
         }
@@ -146,43 +150,44 @@ final class Panel {
 
     private void drawArrow(Curve curve) {
         Arrow arrow = curve.arrow();
-        drawing.group("class=\"message\"", arrow.from() + " → " + arrow.to() + " " + arrow.label());
+        drawing.beginGroup("class=\"message\"", arrow.from() + " → " + arrow.to() + " " + arrow.label());
         ArrowStyle style = styles.get(arrow.label().type());
         (round.arrows().size() > MANY_ARROWS ? style.thinner() : style)
                 .draw(drawing, curve.from(), curve.bend(), curve.tip());
         if (arrow.lost()) {
             drawLoss(drawing, curve.at(0.6));
-            taken.add(new Box(curve.at(0.6), 16, 16));
+            occupied.add(new Box(curve.at(0.6), 16, 16));
         }
-        drawing.end();
+        drawing.endGroup();
     }
 
     static void drawLoss(Drawing drawing, Point at) {
-        drawing.cross(at, 7.5, Drawing.PAPER, 7);
-        drawing.cross(at, 6, Drawing.INK, 3);
+        drawing.drawCross(at, 7.5, Drawing.PAPER, 7);
+        drawing.drawCross(at, 6, Drawing.INK, 3);
     }
 
     static void drawNode(Drawing drawing, Point at, double radius, Status status, String label) {
         String fill = status == Status.LEADING ? "#7a3000" : status == Status.FOLLOWING ? "#d3e1ee" : Drawing.PAPER;
-        drawing.circle(at, radius, fill, status == Status.DOWN ? Drawing.FAINT : Drawing.INK, 2);
+        drawing.drawCircle(at, radius, fill, status == Status.DOWN ? Drawing.FAINT : Drawing.INK, 2);
         if (status == Status.LEADING) {
-            drawing.circle(at, radius + 4, "none", Drawing.INK, 2.6);
+            drawing.drawCircle(at, radius + 4, "none", Drawing.INK, 2.6);
         } else if (status == Status.DOWN) {
-            drawing.cross(at, radius, "#c22e0b", 2.6);
+            drawing.drawCross(at, radius, "#c22e0b", 2.6);
         }
         if (!label.isEmpty()) {
             int size = (int) Math.min(radius, 3 * radius / label.length());
             if (status == Status.DOWN) {
-                drawing.circle(at, radius * 0.68, Drawing.PAPER, "none", 0);
+                drawing.drawCircle(at, radius * 0.68, Drawing.PAPER, "none", 0);
             }
-            drawing.centred(at, label, size, status == Status.LEADING ? Drawing.PAPER : Drawing.INK);
+            drawing.drawCentredText(at, label, size, status == Status.LEADING ? Drawing.PAPER : Drawing.INK);
         }
     }
 
     /**
      * Writes a label where it hides no node and no other label, and as few arrows as possible.
      *
-     * @return false if there is no such place; the caption has the message anyway
+     * @return whether the label was drawn. If there is no free place it is omitted, and only the caption names the
+     *     message
      */
     private boolean drawLabel(Curve curve, List<Curve> all) {
         Box best = null;
@@ -192,13 +197,13 @@ final class Panel {
             List<String> lines = Drawing.wrap(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
             double boxWidth = 6
                     + lines.stream()
-                            .mapToDouble(line -> BOLD * Drawing.width(line, LABEL_SIZE))
+                            .mapToDouble(line -> BOLD * Drawing.estimateWidth(line, LABEL_SIZE))
                             .max()
                             .orElse(0);
-            List<Box> places = places(curve, boxWidth, LABEL_LINE * lines.size());
+            List<Box> places = findLabelPositions(curve, boxWidth, LABEL_LINE * lines.size());
             for (int i = 0; i < places.size(); i++) {
                 Box box = places.get(i);
-                double cost = isFree(box) ? i + 2 * lines.size() + 12 * hiddenPoints(box, all) : Double.MAX_VALUE;
+                double cost = isFree(box) ? i + 2 * lines.size() + 12 * countHiddenPoints(box, all) : Double.MAX_VALUE;
                 if (cost < leastCost) {
                     leastCost = cost;
                     best = box;
@@ -209,15 +214,15 @@ final class Panel {
         if (best == null) {
             return false;
         }
-        taken.add(best);
+        occupied.add(best);
         if (!curve.arrow().label().content().isEmpty()) {
             // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
-            drawing.line("M" + curve.at(0.45) + "L" + best.nearest(curve.at(0.45)), Drawing.FAINT, 1, "");
+            drawing.drawLine("M" + curve.at(0.45) + "L" + best.nearest(curve.at(0.45)), Drawing.FAINT, 1, "");
         }
         double top = best.middle().y() - best.height() / 2;
-        drawing.rectangle(best.middle().x() - best.width() / 2, top, best.width(), best.height(), Drawing.PAPER);
+        drawing.fillRectangle(best.middle().x() - best.width() / 2, top, best.width(), best.height(), Drawing.PAPER);
         for (int i = 0; i < bestLines.size(); i++) {
-            drawing.centred(
+            drawing.drawCentredText(
                     new Point(best.middle().x(), top + LABEL_LINE * (i + 0.5)),
                     bestLines.get(i),
                     LABEL_SIZE,
@@ -227,8 +232,8 @@ final class Panel {
     }
 
     /** Returns candidate positions for a label beside an arrow, nearest first. */
-    private static List<Box> places(Curve curve, double width, double height) {
-        Point left = curve.from().towards(curve.tip()).left();
+    private static List<Box> findLabelPositions(Curve curve, double width, double height) {
+        Point left = curve.from().towards(curve.tip()).turnLeft();
         double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
         List<Box> places = new ArrayList<>();
         for (double gap : new double[] {8, 18, 30, 44}) {
@@ -243,10 +248,10 @@ final class Panel {
     private boolean isFree(Box box) {
         return Math.abs(box.middle().x() - centre.x()) * 2 + box.width() <= width
                 && Math.abs(box.middle().y() - centre.y()) * 2 + box.height() <= HEIGHT + 4
-                && taken.stream().noneMatch(box::overlaps);
+                && occupied.stream().noneMatch(box::overlaps);
     }
 
-    private static int hiddenPoints(Box box, List<Curve> curves) {
+    private static int countHiddenPoints(Box box, List<Curve> curves) {
         int hidden = 0;
         for (Curve curve : curves) {
             for (int i = 0; i <= 16; i++) {

@@ -11,27 +11,28 @@ record Point(double x, double y) {
         return new Point(x + direction.x * times, y + direction.y * times);
     }
 
+    /** Returns the point at the fraction {@code share} of the way from this point to {@code other}. */
     Point between(Point other, double share) {
         return new Point(x + (other.x - x) * share, y + (other.y - y) * share);
     }
 
-    double distance(Point other) {
+    double distanceTo(Point other) {
         return Math.sqrt((other.x - x) * (other.x - x) + (other.y - y) * (other.y - y));
     }
 
-    /** Returns the direction to another point, with the length 1; upwards if both are the same. */
+    /** Returns the unit vector from this point to {@code other}. It points upwards if the two points are the same. */
     Point towards(Point other) {
-        double length = distance(other);
+        double length = distanceTo(other);
         return length < 1e-6 ? new Point(0, -1) : new Point((other.x - x) / length, (other.y - y) / length);
     }
 
     /** Returns this direction, turned left by a right angle. */
-    Point left() {
+    Point turnLeft() {
         return new Point(y, -x);
     }
 
     @Override
     public String toString() {
-        return Drawing.number(x) + " " + Drawing.number(y);
+        return Drawing.formatNumber(x) + " " + Drawing.formatNumber(y);
     }
 }

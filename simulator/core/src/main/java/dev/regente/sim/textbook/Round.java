@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * What happens in one round of an election. Nodes are given by the labels that the user reads.
  *
- * @param number from 1; 0 for the state before the first round
+ * @param number the number of the round, counted from 1, or 0 for the state before the first round
  * @param arrows the messages that are sent in this round
  * @param nodes the state of each node at the end of the round, in the order of the ring
  * @param sides the groups of nodes that can reach each other; a single group unless the network is partitioned
@@ -28,7 +28,7 @@ public record Round(
         LEADING
     }
 
-    /** What a node does or what happens to it, in the order in which captions list these. */
+    /** What a node does or what happens to it, in the order in which captions list the actions. */
     public enum Action {
         WAS_LEADER,
         IS_DOWN,

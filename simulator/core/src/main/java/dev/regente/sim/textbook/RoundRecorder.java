@@ -57,7 +57,7 @@ public final class RoundRecorder implements Checker {
     /**
      * Creates a recorder for one run of this scenario.
      *
-     * @throws IllegalArgumentException if it has more than {@value #MAX_NODES} nodes
+     * @throws IllegalArgumentException if the scenario has more than {@value #MAX_NODES} nodes
      */
     public RoundRecorder(Scenario scenario) {
         if (scenario.cluster().ids().size() > MAX_NODES) {
@@ -68,10 +68,10 @@ public final class RoundRecorder implements Checker {
         this.scenario = scenario.arranged();
         labels = NodeLabels.of(scenario);
         answer = new AnswerRecorder(scenario);
-        sides = List.of(labels(this.scenario.cluster().ids()));
+        sides = List.of(toLabels(this.scenario.cluster().ids()));
     }
 
-    /** Returns what was recorded; call it after the run. */
+    /** Returns the recorded rounds. Call this method after the run has ended. */
     public Rounds rounds() {
         Scenario.Cluster cluster = scenario.cluster();
         Map<Integer, Status> nodes = new LinkedHashMap<>();
@@ -81,16 +81,16 @@ public final class RoundRecorder implements Checker {
                         cluster.down().contains(node)
                                 ? Status.DOWN
                                 : node.equals(cluster.initialLeader()) ? Status.LEADING : Status.RUNNING));
-        Round start = new Round(0, 0, initialSteps(), List.of(), nodes, List.of(labels(cluster.ids())));
+        Round start = new Round(0, 0, createInitialSteps(), List.of(), nodes, List.of(toLabels(cluster.ids())));
         return new Rounds(scenario.name(), Algorithms.isRing(cluster), start, rounds, cutShort, answer.answer());
     }
 
-    private List<Step> initialSteps() {
+    private List<Step> createInitialSteps() {
         List<Step> steps = new ArrayList<>();
         if (scenario.cluster().initialLeader() != null) {
-            steps.add(step(Action.WAS_LEADER, scenario.cluster().initialLeader()));
+            steps.add(createStep(Action.WAS_LEADER, scenario.cluster().initialLeader()));
         }
-        scenario.cluster().down().forEach(node -> steps.add(step(Action.IS_DOWN, node)));
+        scenario.cluster().down().forEach(node -> steps.add(createStep(Action.IS_DOWN, node)));
         return steps;
     }
 
@@ -107,10 +107,10 @@ public final class RoundRecorder implements Checker {
             return;
         }
         if (event.kind() == Occurrence.Kind.RECEIVED) {
-            unanswered(event.node()).remove(labels.label(event.from()));
+            unansweredPeersOf(event.node()).remove(labels.label(event.from()));
         }
         List<Occurrence.Sent> sent = event.sent().stream()
-                .filter(each -> answer.counts(event, each.type(), each.message()))
+                .filter(each -> answer.isCounted(event, each.type(), each.message()))
                 .toList();
         List<Step> steps = describeDecisions(event);
         steps.addAll(describeCauses(event, world, !sent.isEmpty(), !steps.isEmpty()));
@@ -122,7 +122,7 @@ public final class RoundRecorder implements Checker {
             if (cutShort) {
                 return;
             }
-            List<Step> first = rounds.isEmpty() ? initialSteps() : new ArrayList<>();
+            List<Step> first = rounds.isEmpty() ? createInitialSteps() : new ArrayList<>();
             rounds.add(new Round(
                     rounds.size() + 1,
                     event.atNanos(),
@@ -134,8 +134,8 @@ public final class RoundRecorder implements Checker {
         Round round = rounds.get(rounds.size() - 1);
         lastEventNanos = event.atNanos();
         round.steps().addAll(steps);
-        sent.forEach(each -> send(round, event.node(), each));
-        world.nodes().forEach(node -> round.nodes().put(labels.label(node), status(node, world)));
+        sent.forEach(each -> recordSend(round, event.node(), each));
+        world.nodes().forEach(node -> round.nodes().put(labels.label(node), determineStatus(node, world)));
         round.sides().clear();
         round.sides().addAll(sides);
     }
@@ -151,7 +151,7 @@ public final class RoundRecorder implements Checker {
         return event.atNanos() > lastEventNanos && (received == null || answer.latencyNanos() > 0);
     }
 
-    private Status status(NodeId node, World world) {
+    private Status determineStatus(NodeId node, World world) {
         boolean yetToStart =
                 world.incarnation(node) == 0 && !scenario.cluster().down().contains(node);
         if (!world.isUp(node) && !yetToStart) {
@@ -165,15 +165,15 @@ public final class RoundRecorder implements Checker {
         return view.follows(node) != null && view.leads(view.follows(node), world) ? Status.FOLLOWING : Status.RUNNING;
     }
 
-    private void send(Round round, NodeId from, Occurrence.Sent sent) {
-        MessageLabel label = label(sent.type(), sent.message());
+    private void recordSend(Round round, NodeId from, Occurrence.Sent sent) {
+        MessageLabel label = createLabel(sent.type(), sent.message());
         int to = labels.label(sent.to());
         SentArrow arrow = new SentArrow(round, round.arrows().size());
         arrows.put(sent.number(), arrow);
         round.arrows().add(new Arrow(labels.label(from), to, label, false));
         round.steps().add(new Step(Action.SENDS, labels.label(from), label.toString(), List.of(to)));
         if (sent.to().compareTo(from) > 0) {
-            unanswered(from).add(to);
+            unansweredPeersOf(from).add(to);
         }
         if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
             markLost(arrow);
@@ -199,14 +199,14 @@ public final class RoundRecorder implements Checker {
         for (Notice notice : event.notices()) {
             if (notice instanceof ElectionNotice.Elected
                     && !(atStart && node.equals(scenario.cluster().initialLeader()))) {
-                steps.add(step(Action.LEADS, node));
+                steps.add(createStep(Action.LEADS, node));
             } else if (notice instanceof ElectionNotice.Suspected suspected) {
-                steps.add(step(Action.SUSPECTS, node, suspected.peer()));
+                steps.add(createStep(Action.SUSPECTS, node, suspected.peer()));
             } else if (notice instanceof ElectionNotice.LeaderChanged changed
                     && !atStart
                     && changed.leader() != null
                     && !changed.leader().equals(node)) {
-                steps.add(step(Action.FOLLOWS, node, changed.leader()));
+                steps.add(createStep(Action.FOLLOWS, node, changed.leader()));
             }
         }
         return steps;
@@ -216,9 +216,9 @@ public final class RoundRecorder implements Checker {
     private List<Step> describeCauses(Occurrence event, World world, boolean sends, boolean decides) {
         NodeId node = event.node();
         return switch (event.kind()) {
-            case CRASHED -> List.of(step(Action.CRASHES, node));
-            case PAUSED -> List.of(step(Action.PAUSES, node));
-            case RESUMED -> List.of(step(Action.RESUMES, node));
+            case CRASHED -> List.of(createStep(Action.CRASHES, node));
+            case PAUSED -> List.of(createStep(Action.PAUSES, node));
+            case RESUMED -> List.of(createStep(Action.RESUMES, node));
             case NETWORK -> describeNetworkChange(world);
             case STARTED, ASKED -> describeStart(event, sends);
             case TIMER, LINK_DOWN -> sends || decides ? describeTimeout(event) : List.of();
@@ -230,10 +230,10 @@ public final class RoundRecorder implements Checker {
     private List<Step> describeStart(Occurrence event, boolean sends) {
         List<Step> steps = new ArrayList<>();
         if (event.kind() == Occurrence.Kind.STARTED && event.atNanos() > 0 && LeaderView.PART.equals(event.part())) {
-            steps.add(step(Action.RETURNS, event.node()));
+            steps.add(createStep(Action.RETURNS, event.node()));
         }
         if (sends) {
-            steps.add(step(Action.STARTS_ELECTION, event.node()));
+            steps.add(createStep(Action.STARTS_ELECTION, event.node()));
         }
         return steps;
     }
@@ -242,7 +242,7 @@ public final class RoundRecorder implements Checker {
     private List<Step> describeTimeout(Occurrence event) {
         NodeId node = event.node();
         if (event.event() instanceof Event.LinkDown<?> down) {
-            return List.of(step(Action.SUSPECTS, node, down.peer()));
+            return List.of(createStep(Action.SUSPECTS, node, down.peer()));
         }
         for (Explanation why : event.explanations()) {
             if (why.key().equals("skips") && !why.details().isEmpty()) {
@@ -253,9 +253,9 @@ public final class RoundRecorder implements Checker {
                 }
             }
         }
-        if (!unanswered(node).isEmpty()
+        if (!unansweredPeersOf(node).isEmpty()
                 && event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)) {
-            return List.of(new Step(Action.NO_ANSWER, labels.label(node), "", List.copyOf(unanswered(node))));
+            return List.of(new Step(Action.NO_ANSWER, labels.label(node), "", List.copyOf(unansweredPeersOf(node))));
         }
         String timer = ((Event.TimerFired<?>) event.event()).timer();
         return List.of(new Step(Action.TIMER_EXPIRES, labels.label(node), timer, List.of()));
@@ -272,7 +272,7 @@ public final class RoundRecorder implements Checker {
         if (!isBack && (sends || decides)) {
             return List.of();
         }
-        String label = label(event.messageType(), message).toString();
+        String label = createLabel(event.messageType(), message).toString();
         return List.of(new Step(
                 isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.label(event.node()), label, List.of()));
     }
@@ -290,7 +290,7 @@ public final class RoundRecorder implements Checker {
                 side.addAll(reached);
                 rest.removeAll(reached);
             }
-            now.add(labels(side).stream().sorted().toList());
+            now.add(toLabels(side).stream().sorted().toList());
         }
         boolean same = now.equals(sides) || (now.size() == 1 && sides.size() == 1);
         sides = now;
@@ -304,19 +304,19 @@ public final class RoundRecorder implements Checker {
                 : List.of(new Step(now.size() == 1 ? Action.HEALS : Action.SPLITS, 0, groups, List.of()));
     }
 
-    private Set<Integer> unanswered(NodeId node) {
+    private Set<Integer> unansweredPeersOf(NodeId node) {
         return unanswered.computeIfAbsent(node, each -> new TreeSet<>());
     }
 
-    private MessageLabel label(String type, Object message) {
+    private MessageLabel createLabel(String type, Object message) {
         return MessageLabel.of(type, labels.text(Trace.content(type, message)));
     }
 
-    private Step step(Action action, NodeId node, NodeId... others) {
-        return new Step(action, labels.label(node), "", labels(List.of(others)));
+    private Step createStep(Action action, NodeId node, NodeId... others) {
+        return new Step(action, labels.label(node), "", toLabels(List.of(others)));
     }
 
-    private List<Integer> labels(List<NodeId> nodes) {
+    private List<Integer> toLabels(List<NodeId> nodes) {
         return nodes.stream().map(labels::label).toList();
     }
 }

@@ -7,15 +7,15 @@ import java.util.List;
  *
  * @param name the name of the scenario
  * @param isRing whether messages travel round a ring
- * @param start the nodes before anything happens
+ * @param start the state of the nodes before the first round
  * @param cutShort whether the run has more rounds than were recorded
  */
 public record Rounds(String name, boolean isRing, Round start, List<Round> all, boolean cutShort, Answer answer) {
 
     /**
-     * Returns the rounds with these numbers, as far as the run has them.
+     * Returns the rounds from {@code first} to {@code last}, inclusive, or fewer if the run ends earlier.
      *
-     * @throws IllegalArgumentException if the run ends before the first
+     * @throws IllegalArgumentException if the range is invalid or the run ends before round {@code first}
      */
     public List<Round> part(int first, int last) {
         if (first < 1 || last < first || first > Math.max(1, all.size())) {

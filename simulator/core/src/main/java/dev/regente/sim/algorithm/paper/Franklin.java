@@ -12,8 +12,9 @@ import java.util.List;
  * directions and receives those of the nearest active nodes. It stays active only if its id is larger than both. If it
  * receives its own id, it is the only active node left.
  *
- * <p>Assumes a ring in both directions, FIFO links, no failures. Messages: 2n for each of P phases, 2n to detect that
- * one active node is left, n to announce; P as for {@link DolevKlaweRodeh}.
+ * <p>The algorithm assumes a bidirectional ring, FIFO links and no failures. It sends 2n messages for each of P phases,
+ * 2n to detect that one active node is left, and n to announce the winner. The number of phases P is the same as in
+ * {@link DolevKlaweRodeh}.
  */
 public final class Franklin extends RingKernel {
     private static final String CANDIDATE = "CANDIDATE";
@@ -53,12 +54,12 @@ public final class Franklin extends RingKernel {
             send(id.forward(), id);
         } else {
             (id.forward() ? fromBehind : fromAhead).add(id.id());
-            compare();
+            endPhaseIfComplete();
         }
     }
 
     /** Ends the phase once the ids from both directions have arrived; one may arrive long before the other. */
-    private void compare() {
+    private void endPhaseIfComplete() {
         if (fromBehind.isEmpty() || fromAhead.isEmpty()) {
             return;
         }
@@ -79,6 +80,7 @@ public final class Franklin extends RingKernel {
         return phases;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

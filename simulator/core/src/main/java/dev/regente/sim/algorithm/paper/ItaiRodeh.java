@@ -6,12 +6,12 @@ import dev.regente.election.kernel.StateFields;
 /**
  * The randomized ring election of A. Itai, M. Rodeh, <i>Symmetry Breaking in Distributed Networks</i>, Information and
  * Computation 88(1), 1990, for nodes without ids that know the size of the ring. An active node draws a number from 1
- * to n and sends it around the ring. A node that receives a larger pair (round, number) than its own only forwards from
- * then on; it marks an equal pair as not unique and discards a smaller one. When its own token returns, it leads if the
- * token is still unique; otherwise it draws again for the next round.
+ * to n and sends it around the ring. A node that receives a larger pair (round, number) than its own becomes passive
+ * and only forwards messages from then on. An active node marks an equal pair as not unique and discards a smaller
+ * pair. When its own token returns, it leads if the token is still unique; otherwise it draws again for the next round.
  *
- * <p>Assumes a ring in one direction, FIFO links, no failures. Terminates with probability one. The ids of the nodes
- * serve only to name the winner.
+ * <p>The algorithm assumes a unidirectional ring, FIFO links and no failures. It terminates with probability one. The
+ * ids of the nodes serve only to name the winner.
  */
 public final class ItaiRodeh extends RingKernel {
     private boolean active;
@@ -26,20 +26,20 @@ public final class ItaiRodeh extends RingKernel {
     @Override
     void start() {
         active = true;
-        draw();
+        drawNumberAndSend();
     }
 
-    private void draw() {
+    private void drawNumberAndSend() {
         round++;
         drawn = 1 + host.choose("number", setting.size());
-        next(new RingMessage.Drawn(round, drawn, 1, true));
+        sendToSuccessor(new RingMessage.Drawn(round, drawn, 1, true));
     }
 
     @Override
     void handle(NodeId from, RingMessage message) {
         RingMessage.Drawn token = (RingMessage.Drawn) message;
         if (!active) {
-            pass(token, token.unique());
+            forwardToken(token, token.unique());
             return;
         }
         if (token.hop() == setting.size()) {
@@ -47,21 +47,21 @@ public final class ItaiRodeh extends RingKernel {
                 active = false;
                 announce(self.number());
             } else {
-                draw();
+                drawNumberAndSend();
             }
             return;
         }
         int order = token.round() != round ? token.round() - round : token.drawn() - drawn;
         if (order > 0) {
             active = false;
-            pass(token, token.unique());
+            forwardToken(token, token.unique());
         } else if (order == 0) {
-            pass(token, false);
+            forwardToken(token, false);
         }
     }
 
-    private void pass(RingMessage.Drawn token, boolean unique) {
-        next(new RingMessage.Drawn(token.round(), token.drawn(), token.hop() + 1, unique));
+    private void forwardToken(RingMessage.Drawn token, boolean unique) {
+        sendToSuccessor(new RingMessage.Drawn(token.round(), token.drawn(), token.hop() + 1, unique));
     }
 
     /** Returns the number of rounds. */
@@ -70,6 +70,7 @@ public final class ItaiRodeh extends RingKernel {
         return round;
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         super.fields(state);

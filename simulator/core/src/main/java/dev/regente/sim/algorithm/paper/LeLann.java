@@ -25,7 +25,7 @@ public final class LeLann extends RingKernel {
     void start() {
         waiting = true;
         largest = self.number();
-        next(new RingMessage.Id("TOKEN", self.number()));
+        sendToSuccessor(new RingMessage.Id("TOKEN", self.number()));
     }
 
     @Override
@@ -36,7 +36,7 @@ public final class LeLann extends RingKernel {
             waiting = false;
             decide(largest);
         } else {
-            next(token);
+            sendToSuccessor(token);
             if (!waiting) {
                 follow(NodeId.of(largest));
             }

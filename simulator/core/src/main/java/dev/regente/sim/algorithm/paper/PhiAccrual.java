@@ -35,7 +35,7 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
     /**
      * Creates the kernel of a node with this setting.
      *
-     * @param intervalsNanos the intervals between the sender's heartbeats; shared, never modified
+     * @param intervalsNanos the intervals between the sender's heartbeats; the array is neither copied nor modified
      * @param window how many intervals the monitor keeps
      * @param z the threshold as a number of standard deviations: the quantile of the normal distribution at 1 - 10^-phi
      */
@@ -55,7 +55,7 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
         if (event instanceof Event.Started && setting.index() == 0) {
             scheduleHeartbeat(host);
         } else if (event instanceof Event.Received) {
-            heartbeatReceived(host);
+            onHeartbeatReceived(host);
         } else if (event instanceof Event.TimerFired<NfdS.Heartbeat> fired) {
             if (fired.timer().equals(SEND)) {
                 sent++;
@@ -76,9 +76,9 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
         }
     }
 
-    private void heartbeatReceived(Host<NfdS.Heartbeat> host) {
+    private void onHeartbeatReceived(Host<NfdS.Heartbeat> host) {
         if (last != Long.MIN_VALUE) {
-            add(host.now() - last);
+            recordInterval(host.now() - last);
         }
         last = host.now();
         if (suspects) {
@@ -93,7 +93,7 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
         }
     }
 
-    private void add(long interval) {
+    private void recordInterval(long interval) {
         intervals.add(interval);
         sum += interval;
         squares += (double) interval * interval;
@@ -119,7 +119,7 @@ public final class PhiAccrual implements Kernel<NfdS.Heartbeat> {
         intervals.clear();
         sum = 0;
         squares = 0;
-        state.seq("intervals").forEach(each -> add(((Value.Num) each).value()));
+        state.seq("intervals").forEach(each -> recordInterval(((Value.Num) each).value()));
         sent = (int) state.num("sent");
         last = state.num("last");
         suspects = state.flag("suspects");

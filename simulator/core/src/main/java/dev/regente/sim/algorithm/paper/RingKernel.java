@@ -16,7 +16,7 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         super(setting, name);
     }
 
-    /** Takes the first step of a starter. The ring has at least two nodes. */
+    /** Starts the election on this node. It is called only if the ring has at least two nodes. */
     abstract void start();
 
     /** Handles a message other than the announcement. */
@@ -33,7 +33,7 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
         }
     }
 
-    final void next(RingMessage message) {
+    final void sendToSuccessor(RingMessage message) {
         host.send(setting.ahead(1), message);
     }
 
@@ -45,9 +45,10 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
     final void announce(int id) {
         decide(id);
         announcing = true;
-        next(new RingMessage.Elected(id));
+        sendToSuccessor(new RingMessage.Elected(id));
     }
 
+    /** Passes an announcement on around the ring, and hands every other message to {@link #handle}. */
     @Override
     public final void received(NodeId from, RingMessage message, Host<RingMessage> current) {
         if (!(message instanceof RingMessage.Elected elected)) {
@@ -56,10 +57,11 @@ abstract class RingKernel extends AlgorithmKernel<RingMessage> {
             announcing = false;
         } else {
             decide(elected.id());
-            next(elected);
+            sendToSuccessor(elected);
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         announcing = state.flag("announcing", announcing);

@@ -27,7 +27,7 @@ abstract class TemporaryIdRing extends RingKernel {
     final void start() {
         active = true;
         held = self.number();
-        next(new RingMessage.Id(firstType, held));
+        sendToSuccessor(new RingMessage.Id(firstType, held));
     }
 
     @Override
@@ -36,7 +36,7 @@ abstract class TemporaryIdRing extends RingKernel {
         if (active) {
             compare(id.id());
         } else {
-            next(id);
+            sendToSuccessor(id);
         }
     }
 
@@ -52,7 +52,7 @@ abstract class TemporaryIdRing extends RingKernel {
         active = staysActive;
         if (active) {
             held = id;
-            next(new RingMessage.Id(firstType, held));
+            sendToSuccessor(new RingMessage.Id(firstType, held));
         }
     }
 

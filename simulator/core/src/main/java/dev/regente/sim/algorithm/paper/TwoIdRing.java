@@ -34,7 +34,7 @@ abstract class TwoIdRing extends TemporaryIdRing {
             win();
         } else {
             second = true;
-            next(new RingMessage.Id(secondType, reply(id)));
+            sendToSuccessor(new RingMessage.Id(secondType, reply(id)));
         }
     }
 

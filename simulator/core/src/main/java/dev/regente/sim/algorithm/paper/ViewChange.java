@@ -12,12 +12,12 @@ import java.util.TreeSet;
  * The view change of B. Liskov and J. Cowling, <i>Viewstamped Replication Revisited</i>, MIT-CSAIL-TR-2012-021, without
  * the log. Each view has a fixed leader: nodes take turns in the order of configuration, and the first leads view 1. A
  * node that receives nothing from the leader changes to the next view and tells all others (STARTVIEWCHANGE). A node
- * that receives this from f = floor((n-1)/2) others tells the leader of the new view (DOVIEWCHANGE). With f+1 of these,
- * including its own, that node leads (STARTVIEW).
+ * that receives STARTVIEWCHANGE from f = floor((n-1)/2) others tells the leader of the new view (DOVIEWCHANGE). When
+ * the new leader has f+1 DOVIEWCHANGE messages, including its own, it starts to lead (STARTVIEW).
  *
  * <p>The number of the view is durable before it is sent, whereas the paper relies on its recovery protocol instead. A
- * node that restarts changes to the next view, so that no node becomes the leader twice in one view. Messages after a
- * crash of the leader, if all others take part: (n-1)^2 + 2n-3.
+ * node that restarts changes to the next view, so that no node becomes the leader twice in one view. After a crash of
+ * the leader, the view change takes (n-1)^2 + 2n-3 messages if all other nodes take part.
  */
 public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     private static final String STORE = "view";
@@ -53,8 +53,8 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     private final int f;
     private long view = 1;
     private boolean normal = true;
-    private boolean spoken; // whether STARTVIEWCHANGE was sent for this view
-    private boolean told; // whether DOVIEWCHANGE was sent to the leader of this view
+    private boolean sentStartViewChange;
+    private boolean sentDoViewChange;
     private long ticket;
     private final TreeSet<NodeId> changing = new TreeSet<>(); // senders of STARTVIEWCHANGE for this view
     private final TreeSet<NodeId> ready = new TreeSet<>(); // senders of DOVIEWCHANGE for this view
@@ -92,7 +92,7 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     @Override
     protected void begin() {
         if (setting.restarted() || setting.starts()) {
-            changeTo(view + 1);
+            startViewChange(view + 1);
         } else {
             enterView();
         }
@@ -123,11 +123,11 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         }
     }
 
-    private void changeTo(long to) {
+    private void startViewChange(long to) {
         view = to;
         normal = false;
-        spoken = false;
-        told = false;
+        sentStartViewChange = false;
+        sentDoViewChange = false;
         changing.clear();
         ready.clear();
         follow(null);
@@ -136,25 +136,26 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         startSilenceTimer();
     }
 
+    /** Broadcasts STARTVIEWCHANGE once the new view number has been written to disk. */
     @Override
     public void durable(long written, Host<Message> current) {
-        if (written == ticket && !normal && !spoken) {
-            spoken = true;
-            toOthers(Kind.STARTVIEWCHANGE);
-            countMessages();
+        if (written == ticket && !normal && !sentStartViewChange) {
+            sentStartViewChange = true;
+            broadcast(Kind.STARTVIEWCHANGE);
+            advanceViewChange();
         }
     }
 
-    private void toOthers(Kind kind) {
+    private void broadcast(Kind kind) {
         others.forEach(node -> host.send(node, new Message(kind, view)));
     }
 
-    private void countMessages() {
-        if (normal || !spoken) {
+    private void advanceViewChange() {
+        if (normal || !sentStartViewChange) {
             return;
         }
-        if (!told && changing.size() >= f) {
-            told = true;
+        if (!sentDoViewChange && changing.size() >= f) {
+            sentDoViewChange = true;
             if (leaderOf(view).equals(self)) {
                 ready.add(self);
             } else {
@@ -163,7 +164,7 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
         }
         if (ready.contains(self) && ready.size() > f) {
             enterView();
-            toOthers(Kind.STARTVIEW);
+            broadcast(Kind.STARTVIEW);
         }
     }
 
@@ -174,16 +175,16 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
             return;
         }
         if (message.view() > view) {
-            changeTo(message.view());
+            startViewChange(message.view());
         }
         switch (message.kind()) {
             case STARTVIEWCHANGE -> {
                 changing.add(from);
-                countMessages();
+                advanceViewChange();
             }
             case DOVIEWCHANGE -> {
                 ready.add(from);
-                countMessages();
+                advanceViewChange();
             }
             default -> {
                 if (normal) {
@@ -198,19 +199,20 @@ public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     @Override
     public void timerFired(String timer, Host<Message> current) {
         if (timer.equals(SILENT)) {
-            changeTo(view + 1);
+            startViewChange(view + 1);
         } else {
-            toOthers(Kind.HEARTBEAT);
+            broadcast(Kind.HEARTBEAT);
             scheduleHeartbeat();
         }
     }
 
+    /** Saves the fields to {@code state} or restores them from it, depending on the mode of {@code state}. */
     @Override
     protected void fields(StateFields state) {
         view = state.number("view", view);
         normal = state.flag("normal", normal);
-        spoken = state.flag("spoken", spoken);
-        told = state.flag("told", told);
+        sentStartViewChange = state.flag("spoken", sentStartViewChange);
+        sentDoViewChange = state.flag("told", sentDoViewChange);
         ticket = state.number("ticket", ticket);
         state.nodes("changing", changing);
         state.nodes("ready", ready);
