@@ -22,27 +22,30 @@ record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens toke
     @FunctionalInterface
     interface Tokens {
         /**
-         * Returns the present token; empty if there is none.
+         * Returns the current token, or an empty string if there is none.
          *
-         * @param wasRefused whether the API server has refused the last one
+         * @param wasRefused whether the API server has refused the previous token
          */
         String get(boolean wasRefused) throws IOException;
 
-        /** Reads the file for each request, because the kubelet replaces it before its token expires. */
+        /**
+         * Returns a source that reads the token file for each request, because the kubelet replaces the file before the
+         * token expires.
+         */
         static Tokens inFile(Path file) {
-            return wasRefused -> new String(read(file), UTF_8).strip();
+            return wasRefused -> new String(readFile(file), UTF_8).strip();
         }
     }
 
-    /** Uses the files that the kubelet mounts into a pod. */
+    /** Creates the access settings from the service account files that the kubelet mounts into a pod. */
     static Access ofPod(String host, String port, Path serviceAccount) {
         try {
             Tokens tokens = Tokens.inFile(serviceAccount.resolve("token"));
             tokens.get(false);
             return new Access(
                     "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port,
-                    new String(read(serviceAccount.resolve("namespace")), UTF_8).strip(),
-                    new Tls(() -> read(serviceAccount.resolve("ca.crt")), () -> null, () -> null),
+                    new String(readFile(serviceAccount.resolve("namespace")), UTF_8).strip(),
+                    new Tls(() -> readFile(serviceAccount.resolve("ca.crt")), () -> null, () -> null),
                     Proxy.NO_PROXY,
                     tokens);
         } catch (IOException e) {
@@ -54,7 +57,7 @@ record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens toke
     }
 
     /** Reads a small file. If that fails, the exception names the file. */
-    static byte[] read(Path file) throws IOException {
+    static byte[] readFile(Path file) throws IOException {
         byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(MAX_FILE_BYTES + 1);

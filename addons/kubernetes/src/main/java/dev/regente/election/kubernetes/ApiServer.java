@@ -25,11 +25,11 @@ final class ApiServer {
     private static final int MAX_PAUSE_SECONDS = 10;
     private static final int TOO_MANY_REQUESTS = 429;
 
-    /** An answer; its body is a missing node unless it is JSON. */
+    /** An HTTP response. If the response is not JSON, {@code body} is Jackson's {@code MissingNode}. */
     record Answer(int status, JsonNode body) {}
 
     private final Access access;
-    /** Before this moment no request is sent, because the server has asked for a pause. */
+    /** The time before which no request is sent, because the server has asked for a pause with Retry-After. */
     private volatile long resumeNanos = System.nanoTime();
 
     private volatile long throttledNanos;
@@ -39,8 +39,8 @@ final class ApiServer {
     }
 
     /**
-     * Sends a request and returns the answer; throws for 401 and 429. The JDK may send a request twice if a connection
-     * breaks, so every write must be conditional.
+     * Sends a request and returns the answer. Throws an exception if the status is 401 or 429. The JDK may send a
+     * request twice if a connection breaks, so every write must be conditional.
      */
     Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
         // Never pause for longer than the request timeout, which the caller has derived from its lease.
@@ -71,10 +71,13 @@ final class ApiServer {
                 null);
     }
 
-    /** One deadline covers the name's resolution, the connection, the request and the whole answer. */
+    /**
+     * Performs one HTTP request. A single timeout covers name resolution, connecting, sending the request and reading
+     * the whole response.
+     */
     private Answer exchange(String method, String path, @Nullable JsonNode body, String token, int timeoutMillis)
             throws IOException {
-        HttpURLConnection http = prepare(method, path, token, timeoutMillis);
+        HttpURLConnection http = createConnection(method, path, token, timeoutMillis);
         Background<Answer> transfer = Background.start("request", () -> transfer(http, body));
         try {
             return transfer.await(timeoutMillis, SocketTimeoutException::new);
@@ -123,7 +126,7 @@ final class ApiServer {
         return new Answer(status, Leases.parse(answer.toByteArray()));
     }
 
-    /** Ends a transfer for which nobody waits any more. */
+    /** Closes the connection and throws if the caller has stopped waiting for the response. */
     private static void abortIfCancelled(HttpURLConnection http) throws IOException {
         if (Thread.currentThread().isInterrupted()) {
             http.disconnect();
@@ -131,16 +134,17 @@ final class ApiServer {
         }
     }
 
-    private HttpURLConnection prepare(String method, String path, String token, int timeoutMillis) throws IOException {
+    private HttpURLConnection createConnection(String method, String path, String token, int timeoutMillis)
+            throws IOException {
         if (!token.chars().allMatch(each -> each > ' ' && each <= '~')) {
-            // The JDK would reject the token too, but would quote it in its message.
+            // The JDK would reject the token too, but would quote the secret in its error message.
             throw new IOException(
                     "the Kubernetes bearer token is invalid: it contains a space, a line break or a character that is not ASCII");
         }
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(access.server() + path).toURL().openConnection(access.proxy());
         if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(access.tls().sockets());
+            https.setSSLSocketFactory(access.tls().reloadAndGetSocketFactory());
         }
         http.setRequestMethod(method);
         http.setConnectTimeout(timeoutMillis);

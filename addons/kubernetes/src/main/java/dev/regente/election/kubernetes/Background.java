@@ -23,7 +23,10 @@ final class Background<T> extends FutureTask<T> {
         return task;
     }
 
-    /** Returns the result of the work, or throws its exception. If that takes too long, throws {@code timeout}, and the work goes on. */
+    /**
+     * Waits for the task and returns its result, or throws its exception. If the task has not finished after {@code
+     * millis}, throws the exception from {@code timeout}; the task keeps running.
+     */
     T await(long millis, Supplier<IOException> timeout) throws IOException {
         try {
             return get(millis, TimeUnit.MILLISECONDS);

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /**
  * The Lease object that all elections of a cluster share. It lists the candidates, and stores the highest token and the
  * longest lease duration, so that both survive the deletion of an election's Lease. If this object is deleted, each
- * candidate restores what it has seen with its next heartbeat. Used by one thread at a time.
+ * candidate restores what it has seen with its next heartbeat. Only one thread may use this class at a time.
  */
 final class ClusterState {
     private static final String STATE = "state";
@@ -40,21 +40,21 @@ final class ClusterState {
         this.name = name;
     }
 
-    /** Remembers a token and a lease for the next write. */
+    /** Raises the highest known token and the longest known lease duration, which the next write stores. */
     void observe(long token, Duration lease) {
         highestToken = Math.max(highestToken, token);
         longestMillis = Math.max(longestMillis, lease.toMillis());
     }
 
-    /** See {@link LeaseStore.Session#yieldTo}. */
+    /** Sets the lease renewals to run between the requests of a slow update; see {@link LeaseStore.Session#yieldTo}. */
     void yieldTo(LeaseStore.Operations work) {
         renewals = work;
     }
 
     /**
-     * Stores the token and the lease duration of a record <em>before</em> the record is written, because its Lease may
-     * be deleted at any moment. Fails if this used up too much of the record's lease. The next attempt then starts a
-     * new lease, and has nothing left to store.
+     * Stores the token and the lease duration of a record <em>before</em> the record is written, because the election's
+     * Lease may be deleted at any moment. Throws an exception if storing them used up too much of the lease duration.
+     * The caller's next attempt then starts a new lease, and is faster because both values are already stored.
      */
     void reserve(LeaseRecord next) throws IOException {
         observe(next.token(), next.lease());
@@ -71,7 +71,7 @@ final class ClusterState {
     }
 
     /** Returns a record with an unknown holder, whose token and lease are at least those of all earlier records. */
-    LeaseRecord unknownRecord() throws IOException {
+    LeaseRecord refreshAndCreateUnknownRecord() throws IOException {
         refresh();
         return LeaseRecord.unknown(highestToken, Duration.ofMillis(longestMillis));
     }
@@ -81,13 +81,14 @@ final class ClusterState {
         update(listed -> true);
     }
 
-    /** Returns the candidates after the last operation. */
+    /** Returns the candidates as of the last read or write. */
     List<Candidate> candidates() {
         return candidates;
     }
 
     /**
-     * Atomically changes the map of candidates. The function is called again after a conflict; returns its last result.
+     * Atomically changes the map of candidates. After a write conflict, {@code change} is called again. Returns the
+     * result of its last call.
      */
     boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
@@ -98,7 +99,7 @@ final class ClusterState {
             observe(
                     before.path("highestToken").asLong(),
                     Duration.ofMillis(before.path("longestLeaseMillis").asLong()));
-            SortedMap<Integer, Candidate> listed = candidatesIn(before);
+            SortedMap<Integer, Candidate> listed = parseCandidates(before);
             boolean result = change.test(listed);
             JsonNode after = toJson(listed);
             if (after.toString().equals(before.toString())
@@ -109,10 +110,10 @@ final class ClusterState {
                 return result;
             }
         }
-        throw leases.conflicts(name);
+        throw leases.tooManyConflictsException(name);
     }
 
-    private static SortedMap<Integer, Candidate> candidatesIn(JsonNode state) {
+    private static SortedMap<Integer, Candidate> parseCandidates(JsonNode state) {
         SortedMap<Integer, Candidate> listed = new TreeMap<>();
         for (JsonNode each : state.path("candidates")) {
             Candidate candidate = new Candidate(

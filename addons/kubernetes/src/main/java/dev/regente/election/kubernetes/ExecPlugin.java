@@ -16,8 +16,9 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets tokens from the program that a kubeconfig names, as those of EKS, GKE and AKS do. When half of a token's remaining time is over, the
- * program runs again in the background; so a request waits for it only at the start, or when the token has expired or was refused.
+ * Gets bearer tokens from a credential plugin: the program named under {@code exec} in a kubeconfig, as used by EKS,
+ * GKE and AKS. When half of a token's remaining lifetime has passed, the plugin runs again in the background. A request
+ * therefore waits for the plugin only at startup, or when the token has expired or was refused.
  */
 final class ExecPlugin implements Access.Tokens {
     private static final int LIMIT_MILLIS = 30_000;
@@ -36,6 +37,8 @@ final class ExecPlugin implements Access.Tokens {
     private @Nullable Background<String> running;
 
     /**
+     * Creates a token source from the {@code exec} section of a kubeconfig.
+     *
      * @param directory the directory of the kubeconfig
      * @param cluster describes the cluster to a plugin with {@code provideClusterInfo}
      */
@@ -80,7 +83,7 @@ final class ExecPlugin implements Access.Tokens {
     private String renew() throws Exception {
         JsonNode credential = null;
         try {
-            JsonNode status = Leases.parse(run()).path("status");
+            JsonNode status = Leases.parse(runPlugin()).path("status");
             if (status.path("token").asText("").isEmpty()) {
                 throw new IOException("the exec plugin " + name + " printed no ExecCredential with a token");
             }
@@ -99,14 +102,14 @@ final class ExecPlugin implements Access.Tokens {
         running = null;
         if (credential != null) {
             token = credential.path("token").asText();
-            expiry = expiryIn(credential);
+            expiry = parseExpiry(credential);
         }
-        // Schedule the next run also after a failure, and if the plugin has answered from its own cache.
+        // The next run is scheduled even after a failure, or if the plugin has returned the same cached token.
         Instant now = clock.instant();
         nextRun = now.plus(Duration.ofSeconds((expiry.getEpochSecond() - now.getEpochSecond()) / 2));
     }
 
-    private static Instant expiryIn(JsonNode status) {
+    private static Instant parseExpiry(JsonNode status) {
         try {
             return OffsetDateTime.parse(status.path("expirationTimestamp").asText())
                     .toInstant();
@@ -115,7 +118,7 @@ final class ExecPlugin implements Access.Tokens {
         }
     }
 
-    private byte[] run() throws Exception {
+    private byte[] runPlugin() throws Exception {
         ObjectNode spec = request.putObject("spec").put("interactive", false);
         JsonNode about = cluster.call();
         if (about != null) {
@@ -125,7 +128,7 @@ final class ExecPlugin implements Access.Tokens {
         Process process = program.start();
         try {
             process.getOutputStream().close();
-            return Background.start("plugin", () -> outputOf(process)).await(LIMIT_MILLIS, this::timeoutException);
+            return Background.start("plugin", () -> readOutput(process)).await(LIMIT_MILLIS, this::timeoutException);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.toHandle().destroyForcibly();
@@ -136,7 +139,7 @@ final class ExecPlugin implements Access.Tokens {
         return new IOException("the exec plugin " + name + " has not exited within " + LIMIT_MILLIS / 1000 + " s");
     }
 
-    private byte[] outputOf(Process process) throws IOException, InterruptedException {
+    private byte[] readOutput(Process process) throws IOException, InterruptedException {
         try (InputStream in = process.getInputStream()) {
             byte[] output = in.readNBytes(MAX_OUTPUT_BYTES + 1);
             if (output.length > MAX_OUTPUT_BYTES) {

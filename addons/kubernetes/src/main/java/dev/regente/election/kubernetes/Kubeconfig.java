@@ -26,16 +26,16 @@ final class Kubeconfig {
     private static final List<String> UNSUPPORTED =
             List.of("insecure-skip-tls-verify", "tls-server-name", "auth-provider", "username", "as");
 
-    /** A part of a file, whose paths are relative to that file. */
-    private record Part(JsonNode values, Path directory) {
+    /** A section of a kubeconfig file. Relative paths in the section are resolved against {@code directory}. */
+    private record Section(JsonNode values, Path directory) {
         String text(String key) {
             return values.path(key).asText("");
         }
 
         /** Returns the content of {@code key-data}, or of the file {@code key}; null if there is neither. */
-        byte @Nullable [] content(String key) throws IOException {
+        byte @Nullable [] readContent(String key) throws IOException {
             if (text(key + "-data").isEmpty()) {
-                return text(key).isEmpty() ? null : Access.read(directory.resolve(text(key)));
+                return text(key).isEmpty() ? null : Access.readFile(directory.resolve(text(key)));
             }
             try {
                 return Base64.getMimeDecoder().decode(text(key + "-data"));
@@ -45,19 +45,22 @@ final class Kubeconfig {
         }
     }
 
-    private final List<Part> files = new ArrayList<>();
+    private final List<Section> files = new ArrayList<>();
 
     private Kubeconfig() {}
 
-    /** Reads files, of which one must exist. Throws {@link IllegalArgumentException} with a message that quotes no secret. */
+    /**
+     * Reads the kubeconfig files, at least one of which must exist. If they are unusable, throws an {@link
+     * IllegalArgumentException} whose message contains no secret.
+     */
     static Access read(List<Path> paths, Map<String, String> environment) {
         try {
             Kubeconfig config = new Kubeconfig();
             List<Path> existing = paths.stream().filter(Files::exists).toList();
             for (Path path : existing.isEmpty() ? paths : existing) {
-                config.files.add(new Part(parse(path), path.toAbsolutePath().getParent()));
+                config.files.add(new Section(parse(path), path.toAbsolutePath().getParent()));
             }
-            return config.access(environment);
+            return config.createAccess(environment);
         } catch (IOException e) {
             Object named = paths.size() == 1 ? paths.get(0) : paths;
             throw new IllegalArgumentException("the kubeconfig " + named + " cannot be used: " + e.getMessage(), e);
@@ -67,7 +70,7 @@ final class Kubeconfig {
     private static JsonNode parse(Path path) throws IOException {
         try {
             Object values = new Yaml(new SafeConstructor(new LoaderOptions()))
-                    .load(new ByteArrayInputStream(Access.read(path)));
+                    .load(new ByteArrayInputStream(Access.readFile(path)));
             return values == null ? Leases.JSON.createObjectNode() : Leases.JSON.valueToTree(values);
         } catch (YAMLException | IllegalArgumentException e) {
             // The cause is omitted, because it quotes the line, which may contain a secret.
@@ -78,46 +81,46 @@ final class Kubeconfig {
         }
     }
 
-    private Access access(Map<String, String> environment) throws IOException {
+    private Access createAccess(Map<String, String> environment) throws IOException {
         String current = files.stream()
                 .map(file -> file.text("current-context"))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
                 .orElseThrow(
                         () -> new IOException("it has no current-context: set one with kubectl config use-context"));
-        Part context = find("context", current);
-        Part cluster = find("cluster", context.text("cluster"));
-        Part user = context.text("user").isEmpty()
-                ? new Part(Leases.JSON.createObjectNode(), context.directory())
-                : find("user", context.text("user"));
-        String server = url(cluster, "server", "https?").toString().replaceFirst("/+$", "");
+        Section context = findSection("context", current);
+        Section cluster = findSection("cluster", context.text("cluster"));
+        Section user = context.text("user").isEmpty()
+                ? new Section(Leases.JSON.createObjectNode(), context.directory())
+                : findSection("user", context.text("user"));
+        String server = parseUrl(cluster, "server", "https?").toString().replaceFirst("/+$", "");
         return new Access(
                 server,
                 context.text("namespace").isEmpty() ? "default" : context.text("namespace"),
                 new Tls(
-                        () -> cluster.content("certificate-authority"),
-                        () -> user.content("client-certificate"),
-                        () -> user.content("client-key")),
+                        () -> cluster.readContent("certificate-authority"),
+                        () -> user.readContent("client-certificate"),
+                        () -> user.readContent("client-key")),
                 cluster.text("proxy-url").isEmpty()
-                        ? Proxies.of(URI.create(server), environment)
-                        : Proxies.at(url(cluster, "proxy-url", "http")),
-                // no token travels in plaintext; kubectl proxy needs none
-                server.startsWith("https:") ? tokens(user, cluster) : wasRefused -> "");
+                        ? Proxies.select(URI.create(server), environment)
+                        : Proxies.toHttpProxy(parseUrl(cluster, "proxy-url", "http")),
+                // Never send a token over plain HTTP. "kubectl proxy", which serves HTTP, needs no token.
+                server.startsWith("https:") ? createTokenSource(user, cluster) : wasRefused -> "");
     }
 
-    private Part find(String kind, String name) throws IOException {
-        for (Part file : files) {
+    private Section findSection(String kind, String name) throws IOException {
+        for (Section file : files) {
             for (JsonNode entry : file.values().path(kind + "s")) {
                 if (entry.path("name").asText().equals(name)) {
                     return requireSupported(
-                            new Part(entry.path(kind), file.directory()), "the " + kind + " '" + name + "'");
+                            new Section(entry.path(kind), file.directory()), "the " + kind + " '" + name + "'");
                 }
             }
         }
         throw new IOException("it has no " + kind + " '" + name + "'");
     }
 
-    private static Part requireSupported(Part part, String what) throws IOException {
+    private static Section requireSupported(Section part, String what) throws IOException {
         for (String key : UNSUPPORTED) {
             boolean isSet = part.values().path(key).isObject()
                     || !(part.text(key).isEmpty() || part.text(key).equals("false"));
@@ -129,7 +132,7 @@ final class Kubeconfig {
         return part;
     }
 
-    private static URI url(Part cluster, String key, String schemes) throws IOException {
+    private static URI parseUrl(Section cluster, String key, String schemes) throws IOException {
         try {
             URI url = new URI(cluster.text(key));
             if (url.getHost() != null
@@ -138,27 +141,27 @@ final class Kubeconfig {
                 return url;
             }
         } catch (URISyntaxException e) {
-            // refused below, without the text: it may contain a password
+            // Reported below. The message omits the URL, which may contain a password.
         }
         throw new IOException(
                 "the " + key + " of its cluster is not a URL of the form " + schemes.replace("?", "") + "://host:port");
     }
 
-    private static Access.Tokens tokens(Part user, Part cluster) {
+    private static Access.Tokens createTokenSource(Section user, Section cluster) {
         if (!user.text("tokenFile").isEmpty()) {
             return Access.Tokens.inFile(user.directory().resolve(user.text("tokenFile")));
         }
         String token = user.text("token").strip();
         JsonNode exec = user.values().path("exec");
         return token.isEmpty() && exec.isObject()
-                ? new ExecPlugin(exec, user.directory(), () -> clusterInfo(cluster), InstantSource.system())
+                ? new ExecPlugin(exec, user.directory(), () -> buildClusterInfo(cluster), InstantSource.system())
                 : wasRefused -> token;
     }
 
     /** Returns the {@code spec.cluster} of an {@code ExecCredential}. */
-    private static JsonNode clusterInfo(Part cluster) throws IOException {
+    private static JsonNode buildClusterInfo(Section cluster) throws IOException {
         ObjectNode info = cluster.values().<ObjectNode>deepCopy().retain("server", "proxy-url", "disable-compression");
-        byte[] authorities = cluster.content("certificate-authority");
+        byte[] authorities = cluster.readContent("certificate-authority");
         if (authorities != null) {
             info.put("certificate-authority-data", Base64.getEncoder().encodeToString(authorities));
         }

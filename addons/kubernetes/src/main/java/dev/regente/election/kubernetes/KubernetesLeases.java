@@ -15,21 +15,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lease store in the Leases of a Kubernetes namespace, for the pods of a plain Deployment. It needs the verbs {@code get}, {@code
- * create} and {@code update} on {@code leases}.
+ * A lease store that uses the Lease objects of a Kubernetes namespace, so that the pods of a plain Deployment can elect
+ * a leader. It needs the RBAC verbs {@code get}, {@code create} and {@code update} on {@code leases}.
  *
  * <pre>{@code
  * Election.builder("orders").register(KubernetesLeases.inCluster()).onElected(...).build().start();
  * }</pre>
  *
- * <p>With {@code security(Security.key(file))} the candidates also connect to each other, and notice a killed leader at once. The key is
- * never stored in a Lease.
+ * <p>With {@code security(Security.key(file))} the candidates also connect to each other, and notice a killed leader at
+ * once. The key is never stored in a Lease.
  *
- * <p>Immutable and thread-safe. Creating it reads files, and sends no request. Fencing tokens survive the deletion of any one Lease, not
- * that of all of them or a restore of etcd.
+ * <p>Immutable and thread-safe. Creating an instance reads files but sends no request. Fencing tokens keep growing if
+ * any single Lease is deleted, but not if all Leases are deleted or etcd is restored from a backup.
  */
 public final class KubernetesLeases implements LeaseStore {
-    /** The lease of an election that sets none: 15 s, as for the components of Kubernetes itself. */
+    /** The lease duration of an election that does not set one: 15 s, the same as Kubernetes' own components use. */
     public static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
 
     private static final Duration DEFAULT_RENEWAL = Duration.ofSeconds(2);
@@ -56,27 +56,31 @@ public final class KubernetesLeases implements LeaseStore {
     }
 
     /**
-     * Uses the service account and the namespace of this pod. Outside a pod, uses the files that {@code KUBECONFIG} names.
+     * Creates a store that uses the service account and the namespace of this pod. Outside a pod, it uses the files
+     * that {@code KUBECONFIG} names.
      *
-     * @throws IllegalArgumentException if there is neither, or a file cannot be used
+     * @throws IllegalArgumentException if the process is not in a pod and {@code KUBECONFIG} is not set, or a file
+     *     cannot be used
      */
     public static KubernetesLeases inCluster() {
         return find(System.getenv(), SERVICE_ACCOUNT, false);
     }
 
     /**
-     * Uses the files that {@code KUBECONFIG} names, as {@code kubectl} does also in a pod; without that variable, the service account of
-     * this pod. It never falls back to {@code ~/.kube/config}, whose current context may be a production cluster.
+     * Creates a store from the files that {@code KUBECONFIG} names, even inside a pod, as {@code kubectl} does. If that
+     * variable is not set, it uses the service account of this pod. It never falls back to {@code ~/.kube/config},
+     * whose current context may be a production cluster.
      *
-     * @throws IllegalArgumentException if there is neither, or a file cannot be used
+     * @throws IllegalArgumentException if the process is not in a pod and {@code KUBECONFIG} is not set, or a file
+     *     cannot be used
      */
     public static KubernetesLeases fromEnvironment() {
         return find(System.getenv(), SERVICE_ACCOUNT, true);
     }
 
     /**
-     * Uses the current context of a kubeconfig, with a token, a token file, a client certificate or an {@code exec} plugin. A plugin is a
-     * program that the file names, so use only files that you trust.
+     * Creates a store from the current context of a kubeconfig, with a token, a token file, a client certificate or an
+     * {@code exec} plugin. A plugin is a program that the file names, so use only files that you trust.
      *
      * @throws IllegalArgumentException if the file cannot be used
      */
@@ -101,12 +105,18 @@ public final class KubernetesLeases implements LeaseStore {
         return of(Access.ofPod(host, environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"), serviceAccount));
     }
 
-    /** Returns a store whose Leases are in this namespace, and not in that of the pod or the context. */
+    /**
+     * Returns a copy that keeps its Leases in the given namespace, instead of the namespace of the pod or the
+     * kubeconfig context.
+     */
     public KubernetesLeases inNamespace(String name) {
         return new KubernetesLeases(server, name, address, startsInOutage);
     }
 
-    /** Sets the {@code host:port} at which other candidates reach this one, if that is not the pod's address and the port that it opens. */
+    /**
+     * Returns a copy that tells other candidates to reach this node at the given {@code host:port}. Use it if that
+     * address differs from the pod's address and the port that the node opens.
+     */
     public KubernetesLeases reachableAt(String hostAndPort) {
         KubernetesLeases store =
                 new KubernetesLeases(server, namespace, Objects.requireNonNull(hostAndPort), startsInOutage);
@@ -115,17 +125,18 @@ public final class KubernetesLeases implements LeaseStore {
     }
 
     /**
-     * Returns a store with which a node starts during timeouts, refused connections, 429 or 5xx, and is a follower until the API server
-     * answers. Missing rights and wrong certificates still fail the start.
+     * Returns a copy that lets a node start while the API server is unavailable (timeouts, refused connections, 429 or
+     * 5xx). The node is a follower until the API server answers. Missing permissions and wrong certificates still make
+     * startup fail.
      */
     public KubernetesLeases startingDuringOutages() {
         return new KubernetesLeases(server, namespace, address, true);
     }
 
     /**
-     * Returns a store for the slots of scheduled jobs, in two Leases for each job.
+     * Returns a store that records the scheduled runs (slots) of jobs, using two Leases for each job.
      *
-     * @param cluster the name that {@link dev.regente.election.Election#builder} got
+     * @param cluster the cluster name that was passed to {@link dev.regente.election.Election#builder}
      */
     public SlotStore slots(String cluster) {
         return new LeaseSlots(new Leases(server, namespace), new LeaseNames(cluster));

@@ -17,12 +17,12 @@ import org.jspecify.annotations.Nullable;
  */
 record Lease(ObjectNode json) {
     private static final String PREFIX = "regente.dev/";
-    /** The API server demands exactly six decimals. */
+    /** The format of timestamps in a Lease. The API server requires exactly six decimals. */
     private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern(
                     "uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
             .withZone(ZoneOffset.UTC);
 
-    /** Returns the stored Lease in an answer, or null if it has none. */
+    /** Returns the Lease in a response of the API server, or null if the response contains no stored Lease. */
     static @Nullable Lease of(JsonNode answer) {
         if (!(answer instanceof ObjectNode object) || !(object.path("metadata") instanceof ObjectNode metadata)) {
             return null;
@@ -31,7 +31,7 @@ record Lease(ObjectNode json) {
         return metadata.hasNonNull("uid") && metadata.hasNonNull("resourceVersion") ? new Lease(object) : null;
     }
 
-    /** Returns an empty Lease that a write creates. */
+    /** Returns a placeholder for a Lease that does not exist yet. Writing the placeholder creates the Lease. */
     static Lease missing(String name) {
         ObjectNode json = Leases.JSON
                 .createObjectNode()
@@ -58,7 +58,7 @@ record Lease(ObjectNode json) {
         return json.path("spec").path("holderIdentity").asText("");
     }
 
-    /** Returns the JSON in one of Regente's annotations; a missing node if there is none. */
+    /** Returns the JSON in one of Regente's annotations, or a {@code MissingNode} if the annotation is absent. */
     JsonNode annotation(String key) {
         String text =
                 json.path("metadata").path("annotations").path(PREFIX + key).asText("");
@@ -67,18 +67,19 @@ record Lease(ObjectNode json) {
 
     Lease withAnnotation(String key, JsonNode value) {
         ObjectNode copy = json.deepCopy();
-        child(child(copy, "metadata"), "annotations").put(PREFIX + key, value.toString());
+        getOrCreateChild(getOrCreateChild(copy, "metadata"), "annotations").put(PREFIX + key, value.toString());
         return new Lease(copy);
     }
 
     /**
-     * Sets the fields that people and other electors read. Regente reads none of them but the holder.
+     * Returns a copy with the standard Lease fields, which people and other leader election clients read. Of these
+     * fields, Regente itself reads only the holder.
      *
      * @param isAcquired whether a new leadership begins
      */
     Lease withHolder(String holder, Duration lease, boolean isAcquired) {
         ObjectNode copy = json.deepCopy();
-        ObjectNode spec = child(copy, "spec").put("holderIdentity", holder);
+        ObjectNode spec = getOrCreateChild(copy, "spec").put("holderIdentity", holder);
         if (!holder.isEmpty()) {
             String now = MICRO_TIME.format(Instant.now());
             long seconds = lease.plusMillis(999).toSeconds();
@@ -91,7 +92,7 @@ record Lease(ObjectNode json) {
         return new Lease(copy);
     }
 
-    private static ObjectNode child(ObjectNode parent, String key) {
+    private static ObjectNode getOrCreateChild(ObjectNode parent, String key) {
         return parent.get(key) instanceof ObjectNode present ? present : parent.putObject(key);
     }
 }

@@ -18,24 +18,26 @@ record LeaseNames(String cluster) {
     private static final int MAX_PART = 63;
     private static final int HASH_BYTES = 8;
 
+    /** Returns the name of the Lease that holds the record of an election. */
     String election(String name) {
-        return part(cluster) + (name.equals(SINGLE_ELECTION) ? "" : "." + part(name));
+        return toNamePart(cluster) + (name.equals(SINGLE_ELECTION) ? "" : "." + toNamePart(name));
     }
 
+    /** Returns the name of the Lease that all elections of the cluster share. */
     String state() {
-        return part(cluster) + ".regente.state";
+        return toNamePart(cluster) + ".regente.state";
     }
 
     /** Returns the name of a Lease that stores a job's scheduled runs; {@code copy} is 1 or 2. */
     String slots(String job, int copy) {
-        return part(cluster) + ".slots" + copy + "." + part(job);
+        return toNamePart(cluster) + ".slots" + copy + "." + toNamePart(job);
     }
 
     /**
-     * Returns a name unchanged if Kubernetes allows it and it has no dot or double hyphen. Any other name is simplified
-     * and gets two hyphens and a hash, so it cannot collide with an unchanged one.
+     * Returns {@code name} unchanged if Kubernetes allows it and it has no dot or double hyphen. Any other name is
+     * simplified and gets two hyphens and a hash, so it cannot collide with an unchanged one.
      */
-    private static String part(String name) {
+    private static String toNamePart(String name) {
         if (name.length() <= MAX_PART && name.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
             return name;
         }
@@ -46,7 +48,7 @@ record LeaseNames(String cluster) {
             byte[] hash = MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8));
             return (readable.isEmpty() ? "x" : readable) + "--" + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available, although every JDK must provide it", e);
         }
     }
 }

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * A lease store session on Kubernetes. It keeps the record of each election in an annotation of that election's Lease,
  * and the candidates in the {@link ClusterState}.
  *
- * <p>A record is valid only in the object that it was written to, and only while the Lease names its holder. So a Lease
- * that is new, restored from a backup or cleared by an operator gets a record with an unknown holder, and a Lease that
- * another elector has taken is left alone.
+ * <p>A record is valid only in the Lease object that it was written to, and only while the Lease's {@code
+ * holderIdentity} matches the record. A Lease that is new, restored from a backup or cleared by an operator therefore
+ * gets a record with an unknown holder. A Lease that another leader election client has taken is left alone.
  */
 final class LeaseSession implements LeaseStore.Session {
     private static final String RECORD = "record";
@@ -25,7 +25,10 @@ final class LeaseSession implements LeaseStore.Session {
     private final LeaseNames names;
     private final String host;
     private final ClusterState state;
-    /** The last version of each election's Lease. It saves a read before a write, and never answers a read. */
+    /**
+     * The last known version of each election's Lease. This cache avoids a read before a write, but is never used to
+     * answer a read.
+     */
     private final Map<String, Version> last = new HashMap<>();
 
     private boolean isInBatch;
@@ -56,7 +59,7 @@ final class LeaseSession implements LeaseStore.Session {
         }
         for (int attempt = 0; present.record().equals(expected); attempt++) {
             if (attempt == Leases.ATTEMPTS) {
-                throw leases.conflicts(present.lease().name());
+                throw leases.tooManyConflictsException(present.lease().name());
             }
             state.reserve(next);
             Version written = write(election, present.lease(), next, next.token() != expected.token());
@@ -83,10 +86,13 @@ final class LeaseSession implements LeaseStore.Session {
                 return version;
             }
         }
-        throw leases.conflicts(name);
+        throw leases.tooManyConflictsException(name);
     }
 
-    /** Returns the record in a Lease, after replacing one that is not valid there; null if that write conflicts. */
+    /**
+     * Returns the record in a Lease. An invalid record is first replaced by one with an unknown holder; returns null if
+     * that write conflicts.
+     */
     private @Nullable Version readOrResetRecord(String election, Lease lease) throws IOException {
         JsonNode stored = lease.annotation(RECORD);
         LeaseRecord record = new LeaseRecord(
@@ -106,7 +112,7 @@ final class LeaseSession implements LeaseStore.Session {
                     + "', which is another kind of elector: stop that program and then"
                     + " delete the Lease, or give this cluster another name");
         }
-        return write(election, lease, state.unknownRecord(), false);
+        return write(election, lease, state.refreshAndCreateUnknownRecord(), false);
     }
 
     /** Writes a record into a Lease, and returns the new version; null if the Lease has changed since it was read. */
@@ -162,7 +168,7 @@ final class LeaseSession implements LeaseStore.Session {
     @Override
     public boolean join(Candidate candidate) throws IOException {
         state.observe(0, candidate.lease());
-        // a candidate that has run before keeps its number
+        // A candidate that has already sent heartbeats keeps its node number.
         boolean hasJoined = (candidate.heartbeats() > 0 || !takesNumberOfHolder(candidate))
                 && state.update(listed -> listed.computeIfAbsent(candidate.number(), free -> candidate)
                         .isSame(candidate));
@@ -171,8 +177,8 @@ final class LeaseSession implements LeaseStore.Session {
     }
 
     /**
-     * Whether the candidate would take the leader's number. If the cluster state was deleted, the leader is missing
-     * from the list until its next heartbeat.
+     * Returns whether the candidate would take the leader's node number. If the cluster state was deleted, the leader
+     * is missing from the list until its next heartbeat.
      */
     private boolean takesNumberOfHolder(Candidate candidate) throws IOException {
         JsonNode record = leases.get(names.election(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);

@@ -22,13 +22,14 @@ import org.jspecify.annotations.Nullable;
 record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
     private static final String SLOTS = "slots";
 
-    /** Two Leases with the same content. */
+    /** The two Leases that store a job's runs, after they have been made equal. */
     private record Copies(Lease first, Lease second) {
         JsonNode row(String name) {
             return second.annotation(SLOTS).path("rows").path(name);
         }
     }
 
+    /** Returns true, because this store can also hold the lock rows that keep two runs of a job from overlapping. */
     @Override
     public boolean keepsRunsApart() {
         return true;
@@ -36,7 +37,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
 
     @Override
     public Optional<Slot> read(String job) throws IOException {
-        return Optional.ofNullable(slotIn(synchronizeCopies(job).row(job)));
+        return Optional.ofNullable(parseSlot(synchronizeCopies(job).row(job)));
     }
 
     @Override
@@ -49,7 +50,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
             if (row.path("writer").asText().equals(writer)) {
                 return true; // another node has completed this change
             }
-            if (!Objects.equals(slotIn(row), expected)) {
+            if (!Objects.equals(parseSlot(row), expected)) {
                 if (isProposed) {
                     throw new IOException("409 Conflict: another node updated the last run of the job " + job
                             + " at the same time, so it is unknown whether this node's update took effect");
@@ -64,7 +65,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
                 }
             }
         }
-        throw leases.conflicts(names.slots(jobOf(job), 1));
+        throw leases.tooManyConflictsException(names.slots(jobOf(job), 1));
     }
 
     private Copies synchronizeCopies(String row) throws IOException {
@@ -80,7 +81,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
             boolean isAhead = sequence(inFirst) > sequence(inSecond);
             leases.write(isAhead ? second.withAnnotation(SLOTS, inFirst) : first.withAnnotation(SLOTS, inSecond));
         }
-        throw leases.conflicts(names.slots(job, 1));
+        throw leases.tooManyConflictsException(names.slots(job, 1));
     }
 
     /** Returns the job of a row such as {@code report/running}. All rows of a job are stored in the same Leases. */
@@ -106,7 +107,7 @@ record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
         return next;
     }
 
-    private static @Nullable Slot slotIn(JsonNode row) {
+    private static @Nullable Slot parseSlot(JsonNode row) {
         return row.isMissingNode()
                 ? null
                 : new Slot(

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads the Leases of a namespace, and writes them with compare-and-set. Thread-safe. */
 final class Leases {
     static final ObjectMapper JSON = new ObjectMapper();
-    /** The maximum attempts of an operation that meets conflicts. This many candidates may write one object at once. */
+    /**
+     * How often an operation is attempted when its writes conflict. The value equals the maximum number of candidates,
+     * all of which may write the same object at once.
+     */
     static final int ATTEMPTS = 64;
 
     private static final int MIN_TIMEOUT_MILLIS = 1_000;
@@ -35,7 +38,7 @@ final class Leases {
         this.path = "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
     }
 
-    /** Parses JSON, and returns a missing node if the input is not valid JSON. */
+    /** Parses JSON, and returns a {@code MissingNode} if the input is not valid JSON. */
     static JsonNode parse(byte[] json) {
         try {
             return JSON.readTree(json);
@@ -45,24 +48,28 @@ final class Leases {
     }
 
     /**
-     * Sets the request timeout to a third of the lease. That is more than the quarter that an answer may take, and
-     * leaves time for another attempt to renew the lease.
+     * Sets the request timeout to a third of the lease. That is more than the quarter of the lease within which the
+     * election expects a response, and still leaves time for another attempt to renew the lease.
      */
     void fitTimeoutTo(Duration lease) {
         timeoutMillis = (int) Math.max(MIN_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, Integer.MAX_VALUE));
     }
 
-    /** Reads the present version, never a cached one. If there is none, the result does not {@linkplain Lease#exists exist}. */
+    /**
+     * Reads the current version of a Lease, never a cached one. If the Lease does not exist, returns a placeholder for
+     * which {@link Lease#exists} is false.
+     */
     Lease get(String name) throws IOException {
         ApiServer.Answer answer = server.send("GET", path + "/" + name, null, timeoutMillis);
-        return answer.status() == HTTP_NOT_FOUND ? Lease.missing(name) : leaseIn(answer, "get", name);
+        return answer.status() == HTTP_NOT_FOUND ? Lease.missing(name) : parseLeaseOrThrow(answer, "get", name);
     }
 
     /**
      * Creates a Lease that was missing, or replaces the version that was read. The request includes the uid, because
      * with only a resource version it would recreate a Lease that was deleted meanwhile.
      *
-     * @return the Lease as it is stored; null if it was created, changed or deleted since it was read
+     * @return the Lease as it is stored; null if someone else has created, changed or deleted the Lease since it was
+     *     read
      */
     @Nullable
     Lease write(Lease lease) throws IOException {
@@ -70,11 +77,11 @@ final class Leases {
                 ? server.send("PUT", path + "/" + lease.name(), lease.json(), timeoutMillis)
                 : server.send("POST", path, lease.json(), timeoutMillis);
         boolean isStale = answer.status() == HTTP_CONFLICT || (lease.exists() && answer.status() == HTTP_NOT_FOUND);
-        return isStale ? null : leaseIn(answer, lease.exists() ? "update" : "create", lease.name());
+        return isStale ? null : parseLeaseOrThrow(answer, lease.exists() ? "update" : "create", lease.name());
     }
 
     /** Creates the exception for an operation that met a conflict in all its {@link #ATTEMPTS}. */
-    IOException conflicts(String name) {
+    IOException tooManyConflictsException(String name) {
         return new IOException("409 Conflict: the Lease " + namespace + "/" + name + " changed " + ATTEMPTS
                 + " times between a read and a write; does another program write it?");
     }
@@ -93,7 +100,7 @@ final class Leases {
                 : "";
     }
 
-    private Lease leaseIn(ApiServer.Answer answer, String verb, String name) throws IOException {
+    private Lease parseLeaseOrThrow(ApiServer.Answer answer, String verb, String name) throws IOException {
         Lease lease = Lease.of(answer.body());
         if ((answer.status() == HTTP_OK || answer.status() == HTTP_CREATED) && lease != null) {
             return lease;

@@ -12,7 +12,10 @@ final class OutageException extends IOException {
         super(message, cause);
     }
 
-    /** Describes a failed connection. It is an outage unless TLS has refused it, as for a wrong certificate. */
+    /**
+     * Creates the exception for a failed connection: an {@code OutageException}, unless the TLS handshake was rejected,
+     * for example because of a wrong certificate. That is no temporary failure, and gives a plain {@code IOException}.
+     */
     static IOException unlessRefusedByTls(String message, IOException cause) {
         // If the connection merely closed during the handshake, the SSLException has an IOException as its cause.
         boolean isRefused = cause instanceof SSLException && !(cause.getCause() instanceof IOException);

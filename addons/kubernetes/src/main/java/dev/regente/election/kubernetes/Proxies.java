@@ -14,32 +14,38 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Chooses the proxy for an API server from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, by the rules of client-go. */
+/**
+ * Chooses the proxy for an API server from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, by the rules
+ * of client-go.
+ */
 final class Proxies {
     private static final Pattern ADDRESS = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
-    /** A name or an address, then a port or the length of a network's prefix. */
+    /**
+     * Matches an entry of {@code NO_PROXY}: a host name or an address, optionally followed by a port or a network
+     * prefix length.
+     */
     private static final Pattern ENTRY = Pattern.compile("\\[?([^\\[\\]/]+?)]?(?::(\\d{1,5})|/(\\d{1,3}))?");
 
     private Proxies() {}
 
-    static Proxy of(URI server, Map<String, String> environment) {
+    static Proxy select(URI server, Map<String, String> environment) {
         String variable = server.getScheme().toUpperCase(Locale.ROOT) + "_PROXY";
-        String value = valueOf(variable, environment);
+        String value = readVariable(variable, environment);
         String host = server.getHost().toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
         int port = server.getPort() >= 0 ? server.getPort() : server.getScheme().equals("https") ? 443 : 80;
-        String direct = "localhost,127.0.0.0/8,::1," + valueOf("NO_PROXY", environment);
+        String direct = "localhost,127.0.0.0/8,::1," + readVariable("NO_PROXY", environment);
         if (value.isEmpty()
                 || Stream.of(direct.toLowerCase(Locale.ROOT).split(","))
-                        .anyMatch(entry -> covers(entry.strip(), host, port))) {
+                        .anyMatch(entry -> matchesNoProxyEntry(entry.strip(), host, port))) {
             return Proxy.NO_PROXY;
         }
         try {
             URI url = new URI(value.contains("://") ? value : "http://" + value);
             if (url.getScheme().equals("http") && url.getHost() != null && url.getUserInfo() == null) {
-                return at(url);
+                return toHttpProxy(url);
             }
         } catch (URISyntaxException | IllegalArgumentException e) {
-            // reported below, without the text: it may contain a password
+            // Reported below. The warning omits the value, which may contain a password.
         }
         QueuedLog.of(KubernetesLeases.class)
                 .warn(
@@ -50,18 +56,21 @@ final class Proxies {
         return Proxy.NO_PROXY;
     }
 
-    static Proxy at(URI url) {
+    static Proxy toHttpProxy(URI url) {
         int port = url.getPort() < 0 ? 80 : url.getPort();
         return new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(url.getHost(), port));
     }
 
-    private static String valueOf(String variable, Map<String, String> environment) {
+    private static String readVariable(String variable, Map<String, String> environment) {
         String value = environment.getOrDefault(variable, "");
         return (value.isEmpty() ? environment.getOrDefault(variable.toLowerCase(Locale.ROOT), "") : value).strip();
     }
 
-    /** An entry is {@code *}, an address, a network, or a domain with its subdomains; with a dot in front, only the subdomains. */
-    private static boolean covers(String entry, String host, int port) {
+    /**
+     * Returns whether an entry of {@code NO_PROXY} matches this host and port. An entry is {@code *}, an address, a
+     * network, or a domain with its subdomains. A domain with a leading dot matches only the subdomains.
+     */
+    private static boolean matchesNoProxyEntry(String entry, String host, int port) {
         Matcher parts = ENTRY.matcher(ADDRESS.matcher(entry).matches() ? "[" + entry + "]" : entry); // ::1 has no port
         if (!parts.matches() || (parts.group(2) != null && Integer.parseInt(parts.group(2)) != port)) {
             return false;

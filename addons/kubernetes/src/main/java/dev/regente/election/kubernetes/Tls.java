@@ -6,9 +6,11 @@ import java.util.Arrays;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Creates TLS sockets from the PEM files of a pod or a kubeconfig, and follows their changes. Thread-safe. */
+/**
+ * Creates TLS sockets from the PEM files of a pod or a kubeconfig, and picks up changes to these files. Thread-safe.
+ */
 final class Tls {
-    /** Reads PEM text; null if none is configured. */
+    /** A source of PEM text, which returns null if no file is configured. */
     @FunctionalInterface
     interface Source {
         byte @Nullable [] read() throws IOException;
@@ -37,8 +39,11 @@ final class Tls {
         load();
     }
 
-    /** Returns the factory for the present files. While they cannot be used, as in the middle of a rotation, returns the last one. */
-    synchronized SSLSocketFactory sockets() {
+    /**
+     * Reloads the files and returns a socket factory for them. If the files are unusable, for example in the middle of
+     * a certificate rotation, returns the previous factory.
+     */
+    synchronized SSLSocketFactory reloadAndGetSocketFactory() {
         try {
             load();
             problem = "";

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The choice of a proxy; no connection is made. */
 class ProxiesTest {
     private static String proxy(String server, Map<String, String> environment) {
-        return Proxies.of(URI.create(server), environment).address() instanceof InetSocketAddress address
+        return Proxies.select(URI.create(server), environment).address() instanceof InetSocketAddress address
                 ? address.getHostString() + ":" + address.getPort()
                 : "direct";
     }

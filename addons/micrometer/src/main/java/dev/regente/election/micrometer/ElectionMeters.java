@@ -44,7 +44,8 @@ public final class ElectionMeters implements ElectionMetrics {
     /**
      * Registers the meters.
      *
-     * @param tags the tags of every meter; with several nodes in one process, at least the node
+     * @param tags the tags of every meter; if one process has several nodes, they must include a tag that identifies
+     *     the node
      */
     public ElectionMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -53,13 +54,13 @@ public final class ElectionMeters implements ElectionMetrics {
                 .description("How often this node became the leader")
                 .tags(tags)
                 .register(registry);
-        this.tenure = timer("regente.lead.tenure", "How long leaderships of this node lasted");
-        this.slack = timer("regente.lease.slack", "The time that remained of the lease when it was renewed");
-        this.writes = timer("regente.record.write", "The time to write an election record to disk");
-        this.pauses = timer("regente.pause", "Pauses of this process, such as for garbage collection");
+        this.tenure = registerTimer("regente.lead.tenure", "How long leaderships of this node lasted");
+        this.slack = registerTimer("regente.lease.slack", "The time that remained of the lease when it was renewed");
+        this.writes = registerTimer("regente.record.write", "The time to write an election record to disk");
+        this.pauses = registerTimer("regente.pause", "Pauses of this process, such as for garbage collection");
     }
 
-    private Timer timer(String name, String description) {
+    private Timer registerTimer(String name, String description) {
         return Timer.builder(name).description(description).tags(tags).register(registry);
     }
 
@@ -72,25 +73,29 @@ public final class ElectionMeters implements ElectionMetrics {
         if (watched.put(name, election) != null) {
             return;
         }
-        gauge("regente.is.leader", "1 if this node leads", name, each -> each.isLeader() ? 1 : 0);
-        gauge("regente.leader.node", "The number of the known leader, 0 if none", name, ElectionMeters::leader);
-        gauge("regente.leader", "Deprecated: use regente.leader.node", name, ElectionMeters::leader);
-        gauge(
+        registerGauge("regente.is.leader", "1 if this node leads", name, each -> each.isLeader() ? 1 : 0);
+        registerGauge(
+                "regente.leader.node", "The number of the known leader, 0 if none", name, ElectionMeters::leaderNumber);
+        registerGauge("regente.leader", "Deprecated: use regente.leader.node", name, ElectionMeters::leaderNumber);
+        registerGauge(
                 "regente.mute",
                 "1 if this node cannot vote, for example because its disk was lost",
                 name,
                 each -> each.whyMute().isPresent() ? 1 : 0);
-        gauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()
+        registerGauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()
                 .term());
         if (watched.size() == 1) {
-            // all elections of a node have the same clocks and certificate
-            certificateGauge(name);
-            election.config().roster().ids().forEach(node -> clockGauge(name, node));
+            // Register these gauges only once, because all elections of a node share its clocks and certificate.
+            registerCertificateGauge(name);
+            election.config().roster().ids().forEach(node -> registerClockGauge(name, node));
         }
     }
 
-    private void certificateGauge(String name) {
-        Gauge.builder("regente.node.certificate.expiry.seconds", watched, all -> certificateEnd(all.get(name)))
+    private void registerCertificateGauge(String name) {
+        Gauge.builder(
+                        "regente.node.certificate.expiry.seconds",
+                        watched,
+                        all -> certificateExpirySeconds(all.get(name)))
                 .description(
                         "When the first certificate in the chain of this node expires, in seconds since 1970; NaN without TLS")
                 .tags(tags)
@@ -98,15 +103,15 @@ public final class ElectionMeters implements ElectionMetrics {
                 .register(registry);
     }
 
-    private static double certificateEnd(Election election) {
+    private static double certificateExpirySeconds(Election election) {
         return election.control()
                 .certificateEnd()
                 .map(end -> (double) end.getEpochSecond())
                 .orElse(Double.NaN);
     }
 
-    private void clockGauge(String name, NodeId node) {
-        Gauge.builder("regente.clock.offset.seconds", watched, all -> clockOffset(all.get(name), node))
+    private void registerClockGauge(String name, NodeId node) {
+        Gauge.builder("regente.clock.offset.seconds", watched, all -> clockOffsetSeconds(all.get(name), node))
                 .description(
                         "How far the wall clock of a node is ahead of the cluster's time, or of this node's if that"
                                 + " is unknown")
@@ -115,17 +120,20 @@ public final class ElectionMeters implements ElectionMetrics {
                 .register(registry);
     }
 
-    private static double clockOffset(Election election, NodeId node) {
+    private static double clockOffsetSeconds(Election election, NodeId node) {
         Duration offset = election.clocks().offsets().get(node);
         return offset == null ? Double.NaN : offset.toMillis() / 1e3;
     }
 
-    private static double leader(Election election) {
+    private static double leaderNumber(Election election) {
         return election.leadership().leader().map(id -> id.number()).orElse(0);
     }
 
-    /** A registry keeps the first gauge with a name and tags, so each reading looks up the current election. */
-    private void gauge(String meter, String description, String name, ToDoubleFunction<Election> value) {
+    /**
+     * Registers a gauge of the election with this name. The gauge looks the election up on every reading, because the
+     * election may be replaced, and a registry keeps the first gauge that was registered under a name and tags.
+     */
+    private void registerGauge(String meter, String description, String name, ToDoubleFunction<Election> value) {
         Gauge.builder(meter, watched, all -> value.applyAsDouble(all.get(name)))
                 .description(description)
                 .tags(name.isEmpty() ? tags : tags.and("election", name))
@@ -133,16 +141,19 @@ public final class ElectionMeters implements ElectionMetrics {
                 .register(registry);
     }
 
+    /** Counts an election that this node has started. */
     @Override
     public void electionBegan(String cause) {
         registry.counter("regente.elections", tags.and("cause", cause)).increment();
     }
 
+    /** Counts an election that this node has won. */
     @Override
     public void elected(long token) {
         leads.increment();
     }
 
+    /** Counts the end of a leadership, and records how long it lasted. */
     @Override
     public void revoked(RevokeReason reason, long tenureNanos) {
         String word = reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -150,16 +161,19 @@ public final class ElectionMeters implements ElectionMetrics {
         tenure.record(tenureNanos, TimeUnit.NANOSECONDS);
     }
 
+    /** Records how much of the lease remained when it was renewed. */
     @Override
     public void leadExtended(long slackNanos) {
         slack.record(slackNanos, TimeUnit.NANOSECONDS);
     }
 
+    /** Records how long it took to write the election record to disk. */
     @Override
     public void recordDurable(long nanos) {
         writes.record(nanos, TimeUnit.NANOSECONDS);
     }
 
+    /** Records the round-trip time of a heartbeat to this peer. */
     @Override
     public void echo(int peer, long nanos) {
         registry.timer("regente.echo", tags.and("peer", Integer.toString(peer))).record(nanos, TimeUnit.NANOSECONDS);
@@ -171,6 +185,7 @@ public final class ElectionMeters implements ElectionMetrics {
                 .increment((double) count);
     }
 
+    /** Records a pause of this process, such as for garbage collection. */
     @Override
     public void paused(long nanos) {
         pauses.record(nanos, TimeUnit.NANOSECONDS);

@@ -13,9 +13,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the results of jobs in a Micrometer registry: the timer {@code regente.job.run}, the counters {@code regente.job.failures} and
- * {@code regente.job.missed}, the gauge {@code regente.job.overdue}, and the gauge {@code regente.job.last.run}, the time of the last run
- * on this node in seconds since 1970, 0 if there was none.
+ * Publishes the results of jobs in a Micrometer registry: the timer {@code regente.job.run}, the counters {@code
+ * regente.job.failures} and {@code regente.job.missed}, the gauge {@code regente.job.overdue}, and the gauge {@code
+ * regente.job.last.run}, the time of the last run on this node in seconds since 1970, 0 if there was none.
  *
  * <p>The tag {@code job_name} contains the name of the job. The older tag {@code job} does too, but Prometheus renames
  * it to {@code exported_job}, because Prometheus has its own label of that name.
@@ -37,7 +37,8 @@ public final class JobMeters implements JobListener {
     /**
      * Creates meters for any number of jobs.
      *
-     * @param tags the tags of every meter; at least the node if several processes share a registry
+     * @param tags the tags of every meter; if several processes share a registry, they must include a tag that
+     *     identifies the node
      */
     public JobMeters(MeterRegistry registry, Tags tags) {
         this.registry = registry;
@@ -47,8 +48,8 @@ public final class JobMeters implements JobListener {
     /** Registers all meters of a job with their first value, so that an alert sees the first failure as a change. */
     @Override
     public void added(String job) {
-        lastRun(job);
-        overdueSlots(job);
+        getOrRegisterLastRunGauge(job);
+        getOrRegisterOverdueGauge(job);
         registry.timer("regente.job.run", tagsOf(job));
         registry.counter("regente.job.failures", tagsOf(job));
         registry.counter("regente.job.missed", tagsOf(job));
@@ -58,7 +59,7 @@ public final class JobMeters implements JobListener {
         return tags.and("job", job, "job_name", job);
     }
 
-    private AtomicLong overdueSlots(String job) {
+    private AtomicLong getOrRegisterOverdueGauge(String job) {
         return overdueSlots.computeIfAbsent(job, any -> {
             AtomicLong slots = new AtomicLong();
             Gauge.builder("regente.job.overdue", slots, AtomicLong::doubleValue)
@@ -70,7 +71,7 @@ public final class JobMeters implements JobListener {
         });
     }
 
-    private AtomicLong lastRun(String job) {
+    private AtomicLong getOrRegisterLastRunGauge(String job) {
         return lastRuns.computeIfAbsent(job, any -> {
             AtomicLong seconds = new AtomicLong();
             Gauge.builder("regente.job.last.run", seconds, AtomicLong::doubleValue)
@@ -83,22 +84,25 @@ public final class JobMeters implements JobListener {
         });
     }
 
+    /** Records the time and the duration of a run, and counts it as a failure if it threw an exception. */
     @Override
     public void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {
-        lastRun(job).set(Instant.now().getEpochSecond());
+        getOrRegisterLastRunGauge(job).set(Instant.now().getEpochSecond());
         registry.timer("regente.job.run", tagsOf(job)).record(time);
         if (failure != null) {
             registry.counter("regente.job.failures", tagsOf(job)).increment();
         }
     }
 
+    /** Counts scheduled runs that were skipped. */
     @Override
     public void missed(String job, int count) {
         registry.counter("regente.job.missed", tagsOf(job)).increment(count);
     }
 
+    /** Sets the number of scheduled runs that are due, but that no node has started. */
     @Override
     public void overdue(String job, int count) {
-        overdueSlots(job).set(count);
+        getOrRegisterOverdueGauge(job).set(count);
     }
 }

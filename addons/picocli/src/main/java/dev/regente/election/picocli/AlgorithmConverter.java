@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code bully} or {@code ring}. */
+/** Converts the command-line value {@code bully} or {@code ring} to an {@link Algorithm}. */
 public final class AlgorithmConverter implements ITypeConverter<Algorithm> {
     @Override
     public Algorithm convert(String text) {

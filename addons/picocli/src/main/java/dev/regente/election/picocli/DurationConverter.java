@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads durations such as {@code 500ms}, {@code 1.5s} and {@code 2m}. */
+/** Converts command-line values to durations. It accepts values such as {@code 500ms}, {@code 1.5s} and {@code 2m}. */
 public final class DurationConverter implements ITypeConverter<Duration> {
     private static final Pattern FORM = Pattern.compile("(\\d{1,9}(?:\\.\\d{1,9})?)(us|ms|s|m|h)");
     /** The longest duration: 100 years, so that sums of durations and times in nanoseconds fit into a long. */

@@ -11,7 +11,7 @@ public final class MemberOptions {
             paramLabel = "N",
             description = {
                 "Only the certificates with these numbers may add, remove and move members (default: all, except those of",
-                "removed nodes). The same on all nodes."
+                "removed nodes). Use the same value on all nodes."
             })
     private int[] changedBy;
 

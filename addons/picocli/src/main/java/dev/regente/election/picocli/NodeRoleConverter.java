@@ -4,7 +4,7 @@ import dev.regente.election.Role;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code voter}, {@code witness} or {@code observer}. */
+/** Converts the command-line value {@code voter}, {@code witness} or {@code observer} to a {@link Role}. */
 public final class NodeRoleConverter implements ITypeConverter<Role> {
     @Override
     public Role convert(String text) {

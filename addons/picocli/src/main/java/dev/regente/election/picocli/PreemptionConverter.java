@@ -5,7 +5,10 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code sticky}, {@code manual} or {@code after-stable:3s}. */
+/**
+ * Converts the command-line value {@code sticky}, {@code manual} or {@code after-stable:3s} to a {@link Preemption}
+ * policy.
+ */
 public final class PreemptionConverter implements ITypeConverter<Preemption> {
     private static final String AFTER_STABLE = "after-stable:";
 
@@ -16,7 +19,7 @@ public final class PreemptionConverter implements ITypeConverter<Preemption> {
             try {
                 return Preemption.afterStable(holdDown);
             } catch (IllegalArgumentException e) {
-                // picocli shows users only the messages of this type
+                // picocli shows the message to the user only if the exception is a TypeConversionException.
                 throw new TypeConversionException(e.getMessage());
             }
         }
@@ -24,7 +27,8 @@ public final class PreemptionConverter implements ITypeConverter<Preemption> {
             case "sticky" -> Preemption.sticky();
             case "manual" -> Preemption.manual();
             default ->
-                throw new TypeConversionException("'" + text + "' is not a policy: sticky, manual or after-stable:3s");
+                throw new TypeConversionException(
+                        "'" + text + "' is not a policy: use sticky, manual or after-stable:3s");
         };
     }
 }

@@ -4,14 +4,16 @@ import dev.regente.election.ElectionBuilder;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads a whole number, or {@code never} for {@link ElectionBuilder#NEVER}. */
+/**
+ * Converts a command-line value to a node priority: a whole number, or {@code never} for {@link ElectionBuilder#NEVER}.
+ */
 public final class PriorityConverter implements ITypeConverter<Integer> {
     @Override
     public Integer convert(String text) {
         try {
             return text.equals("never") ? ElectionBuilder.NEVER : Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("'" + text + "' is not a priority: a whole number, or never");
+            throw new TypeConversionException("'" + text + "' is not a priority: use a whole number, or never");
         }
     }
 }

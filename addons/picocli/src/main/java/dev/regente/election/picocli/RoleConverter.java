@@ -4,7 +4,8 @@ import dev.regente.election.kernel.Roster;
 import picocli.CommandLine.ITypeConverter;
 
 /**
- * Reads {@code voter}, {@code witness} or {@code observer} for kernels.
+ * Converts the command-line value {@code voter}, {@code witness} or {@code observer} to the internal type {@link
+ * Roster.Role}.
  *
  * @deprecated use {@link NodeRoleConverter}
  */

@@ -14,8 +14,8 @@ public final class SecurityOptions {
             names = "--key",
             paramLabel = "FILE",
             description = {
-                "The key that all nodes share, made by regente key: nodes without it are refused.",
-                "It authenticates and does not encrypt."
+                "The file with the key that all nodes share, created by `regente key`. Nodes without it are refused.",
+                "The key authenticates messages, but does not encrypt them."
             })
     private Path key;
 
@@ -47,15 +47,15 @@ public final class SecurityOptions {
     private boolean insecure;
 
     /**
-     * Returns the chosen security.
+     * Creates the security settings that the options select.
      *
-     * @throws IllegalArgumentException if an option is missing or does not fit the others; the message is one line
+     * @throws IllegalArgumentException if a required option is missing or the options contradict each other
      */
     public Security security() {
         return Security.ofOptions(key, tlsCert, tlsKey, tlsPassword, tlsCa);
     }
 
-    /** Whether unencrypted traffic may leave this machine. */
+    /** Returns whether unencrypted traffic may leave this machine. */
     public boolean insecure() {
         return insecure;
     }

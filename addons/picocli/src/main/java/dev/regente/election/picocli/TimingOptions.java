@@ -5,8 +5,9 @@ import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /**
- * {@code --heartbeat}, {@code --timeout} and {@code --lease}, as a mixin for commands that run a node. Defaults adapt
- * to the options that are given. {@link ElectionBuilder#build} checks whether the three fit together.
+ * A picocli mixin with the options {@code --heartbeat}, {@code --timeout} and {@code --lease}, for commands that run a
+ * node. The default of an omitted option is derived from the options that are given. {@link ElectionBuilder#build}
+ * checks whether the three fit together.
  */
 public final class TimingOptions {
     private static final Duration HEARTBEAT = Duration.ofMillis(100);
@@ -45,12 +46,12 @@ public final class TimingOptions {
         return fifth.compareTo(HEARTBEAT) < 0 ? fifth : HEARTBEAT;
     }
 
-    /** Returns the silence after which a leader is suspected. */
+    /** Returns how long a node waits without a heartbeat before it suspects the leader. */
     public Duration timeout() {
         return timeout != null ? timeout : defaultTimeout();
     }
 
-    /** Returns how long a voter supports a leader, at level {@code leased}. */
+    /** Returns the duration of the leader's lease, which applies at the safety level {@code leased}. */
     public Duration lease() {
         return lease != null ? lease : defaultTimeout();
     }

@@ -104,11 +104,11 @@ class NodeOptionsTest {
             value = {
                 "--heartbeat 5 | '5' is not a duration such as 500ms",
                 "--algorithm raft | 'raft' is not an algorithm: bully or ring",
-                "--preemption eager | 'eager' is not a policy: sticky, manual or after-stable:3s",
+                "--preemption eager | 'eager' is not a policy: use sticky, manual or after-stable:3s",
                 "--preemption after-stable:soon | 'soon' is not a duration",
                 "--preemption after-stable:0s | the hold-down must be positive, not 0 ns",
                 "--preemption after-stable:9999h | the hold-down must be at most 365 days, not 416",
-                "--priority first | 'first' is not a priority: a whole number, or never",
+                "--priority first | 'first' is not a priority: use a whole number, or never",
                 "--role king | 'king' is not a role",
             })
     void invalidValueIsRejectedWithReason(String args, String message) {

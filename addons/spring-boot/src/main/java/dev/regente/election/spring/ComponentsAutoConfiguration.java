@@ -50,7 +50,7 @@ public class ComponentsAutoConfiguration {
 
     @Bean
     static ComponentFinder regenteComponentFinder(ConfigurableApplicationContext context) {
-        List<String> ids = new NodeSettings(context.getEnvironment()).list("regente.listeners");
+        List<String> ids = new NodeSettings(context.getEnvironment()).readList("regente.listeners");
         return new ComponentFinder(context, ids);
     }
 

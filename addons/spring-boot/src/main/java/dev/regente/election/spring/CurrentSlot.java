@@ -22,8 +22,8 @@ public final class CurrentSlot {
     private CurrentSlot() {}
 
     /**
-     * Makes a call during which {@link #get} returns this slot, for a test or to make up for a missed run. Nothing is
-     * recorded in the store.
+     * Runs {@code call} while {@link #get} returns {@code slot}. Use it in a test, or to make up for a missed run.
+     * Nothing is recorded in the store.
      */
     public static <X extends Exception> void runAs(Instant slot, Call<X> call) throws X {
         Instant outer = CurrentRun.slot().orElse(null);
@@ -38,7 +38,10 @@ public final class CurrentSlot {
         }
     }
 
-    /** Returns the slot of the method that runs on this thread; empty outside of such a method. */
+    /**
+     * Returns the slot of the method that runs on this thread, or empty if no scheduled {@link LeaderOnly} method is
+     * running on this thread.
+     */
     public static Optional<Instant> get() {
         return CurrentRun.slot().or(() -> Optional.ofNullable(GIVEN.get()));
     }

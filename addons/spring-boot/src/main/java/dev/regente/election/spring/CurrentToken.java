@@ -11,8 +11,8 @@ public final class CurrentToken {
     private CurrentToken() {}
 
     /**
-     * Returns the token of the method that runs on this thread; empty outside of such a method, and at the level
-     * {@code classic}.
+     * Returns the fencing token of the {@link LeaderOnly} method that runs on this thread. The result is empty outside
+     * such a method, and at the safety level {@code classic}, which has no tokens.
      */
     public static OptionalLong get() {
         return CurrentRun.token();

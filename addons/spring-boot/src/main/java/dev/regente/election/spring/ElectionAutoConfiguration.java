@@ -79,7 +79,7 @@ public class ElectionAutoConfiguration {
         LeaderOnlyJobs work = jobs.getIfAvailable();
         LeaderOnlyComponents components = componentBeans.getIfAvailable();
         boolean stepsDown = properties.safety() != Safety.CLASSIC;
-        ElectionBuilder builder = builderWith(properties, environment)
+        ElectionBuilder builder = createBuilder(properties, environment)
                 .onElected(lead -> {
                     if (components != null) {
                         components.wake();
@@ -112,7 +112,7 @@ public class ElectionAutoConfiguration {
         LeaseStore store = null;
         if (properties.database()) {
             database.require("regente.database=true");
-            store = new DatabaseSettings(environment, database).leaseStore(properties);
+            store = new DatabaseSettings(environment, database).createLeaseStore(properties);
             builder.register(store);
         }
         metrics.forEach(builder::metrics);
@@ -163,7 +163,7 @@ public class ElectionAutoConfiguration {
         return new ElectionLifecycle(election, events);
     }
 
-    private static ElectionBuilder builderWith(ElectionProperties properties, Environment environment) {
+    private static ElectionBuilder createBuilder(ElectionProperties properties, Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
         ElectionBuilder builder = Election.builder(settings.cluster())
                 .safety(properties.safety())
@@ -178,7 +178,7 @@ public class ElectionAutoConfiguration {
                                 + " are both set, and only one of them can choose the leader",
                         "remove one of them");
             }
-            builder.register(new KubernetesSettings(environment).leases(properties.reachableAt()));
+            builder.register(new KubernetesSettings(environment).createLeaseStore(properties.reachableAt()));
         }
         if (!peers.isBlank()) {
             if (properties.database()) {
@@ -192,7 +192,7 @@ public class ElectionAutoConfiguration {
         if (!settings.usesLeaseStore() || environment.containsProperty("regente.lease")) {
             builder.lease(properties.lease());
         }
-        Path data = settings.path("regente.data", properties.data());
+        Path data = settings.resolvePath("regente.data", properties.data());
         if (data == null) {
             builder.volatileData();
         } else {
@@ -205,7 +205,7 @@ public class ElectionAutoConfiguration {
             builder.advertise(properties.advertise());
         }
         if (properties.key() != null && (properties.openPort() || !settings.usesKubernetes())) {
-            builder.security(Security.key(settings.file("regente.key", properties.key())));
+            builder.security(Security.key(settings.resolveFile("regente.key", properties.key())));
         }
         return properties.insecure() ? builder.insecure() : builder;
     }

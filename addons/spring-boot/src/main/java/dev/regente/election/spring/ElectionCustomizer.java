@@ -8,6 +8,6 @@ import dev.regente.election.ElectionBuilder;
  */
 @FunctionalInterface
 public interface ElectionCustomizer {
-    /** Called once, before the election is built. */
+    /** Adjusts the builder. The starter calls this method once, before it builds the election. */
     void customize(ElectionBuilder builder);
 }

@@ -44,7 +44,7 @@ public final class ElectionEndpoint {
         this.jobs = jobs;
     }
 
-    /** Returns who leads and why, and the last and next slot of each job. */
+    /** Returns who leads and why, and the last and next scheduled run (slot) of each job. */
     @ReadOperation
     public Map<String, Object> state() {
         Map<String, Object> state = new LinkedHashMap<>();
@@ -61,7 +61,7 @@ public final class ElectionEndpoint {
         }
         Map<String, Object> all = new LinkedHashMap<>();
         Map<String, Map<String, String>> lastSlots =
-                callWithTimeout(STORE_TIMEOUT, this::lastSlots).orElse(null);
+                callWithTimeout(STORE_TIMEOUT, this::readLastSlots).orElse(null);
         for (LeaderOnlyMethod method : jobs.jobs()) {
             Map<String, Object> job = new LinkedHashMap<>();
             job.putAll(
@@ -92,7 +92,7 @@ public final class ElectionEndpoint {
         return state;
     }
 
-    private Map<String, Map<String, String>> lastSlots() {
+    private Map<String, Map<String, String>> readLastSlots() {
         Map<String, Map<String, String>> all = new HashMap<>();
         for (LeaderOnlyMethod method : jobs.jobs()) {
             try {
@@ -105,7 +105,8 @@ public final class ElectionEndpoint {
     }
 
     /**
-     * Calls the supplier on another thread, and returns empty if it takes too long. A database may be down for minutes.
+     * Calls the supplier on another thread, and returns empty if it takes longer than {@code timeout}. This keeps the
+     * endpoint responsive while the database is down.
      */
     static <T> Optional<T> callWithTimeout(Duration timeout, Supplier<T> supplier) {
         CompletableFuture<T> answer = new CompletableFuture<>();
@@ -118,15 +119,18 @@ public final class ElectionEndpoint {
 
     /**
      * Transfers leadership to another node. First waits until {@link LeaderOnly} components and methods have ended, for
-     * at most {@code regente.stop-timeout}; if one still runs then, this node stays the leader.
+     * at most {@code regente.stop-timeout}; if any of them is still running after that time, this node stays the
+     * leader.
      *
-     * @param target the number of the next leader; if absent, the best follower
+     * @param target the node number of the next leader; if it is absent, the election chooses the most suitable
+     *     follower
      */
     @WriteOperation
     public Map<String, Object> handOff(@Nullable Integer target) throws InterruptedException {
         if (!(elections.getIfUnique() instanceof Election election)) {
-            return refusal("leadership cannot be transferred, because this application has no election or only a"
-                    + " fake one");
+            return refusalResponse(
+                    "leadership cannot be transferred, because this application has no election or only a"
+                            + " fake one");
         }
         try {
             HandOffResult result = jobs.mainGroup()
@@ -134,9 +138,9 @@ public final class ElectionEndpoint {
                     .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             return result.done()
                     ? Map.of("done", true, "leader", result.target().number())
-                    : refusal(result.reason());
+                    : refusalResponse(result.reason());
         } catch (ExecutionException | TimeoutException e) {
-            return refusal("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
+            return refusalResponse("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
         }
     }
 
@@ -145,21 +149,21 @@ public final class ElectionEndpoint {
      * application has a scheduler, returns without waiting for the run.
      */
     @WriteOperation
-    @SuppressWarnings("FutureReturnValueIgnored") // a failure is in the log of the scheduler
+    @SuppressWarnings("FutureReturnValueIgnored") // the scheduler logs a failure
     public Map<String, Object> run(@Selector String job) {
         LeaderOnlyMethod method = jobs.jobs().stream()
                 .filter(each -> each.name().equals(job))
                 .findFirst()
                 .orElse(null);
         if (method == null) {
-            return refusal("there is no job '" + job + "'; the jobs are "
+            return refusalResponse("there is no job '" + job + "'; the jobs are "
                     + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
         }
         if (method.annotation().exactlyOnce()) {
-            return refusal(job + " is an exactly-once job, and cannot be run outside its schedule");
+            return refusalResponse(job + " is an exactly-once job, and cannot be run outside its schedule");
         }
         if (!method.group().leads()) {
-            return refusal(
+            return refusalResponse(
                     method.group() != jobs.mainGroup()
                             ? "this instance is not the job's leader: ask the instance that leads the group of " + job
                             : elections
@@ -174,10 +178,10 @@ public final class ElectionEndpoint {
                 method.runNow(scheduler == null ? Runnable::run : work -> scheduler.schedule(work, Instant.now()));
         return begins
                 ? Map.of("done", true)
-                : refusal(job + " is already running on this node: wait until it has ended");
+                : refusalResponse(job + " is already running on this node: wait until it has ended");
     }
 
-    private static Map<String, Object> refusal(String reason) {
+    private static Map<String, Object> refusalResponse(String reason) {
         return Map.of("done", false, "reason", reason);
     }
 }

@@ -31,8 +31,8 @@ public class ElectionEndpointAutoConfiguration {
     }
 
     /**
-     * Warns if the endpoint's write operations are exposed over HTTP. It asks the actuator, because the properties that
-     * control access differ between versions of Spring Boot.
+     * Warns if the endpoint's write operations are exposed over HTTP. It asks the actuator which operations are
+     * exposed, because the properties that control access differ between versions of Spring Boot.
      */
     @Bean
     SmartInitializingSingleton regenteEndpointWarning(
@@ -47,7 +47,7 @@ public class ElectionEndpointAutoConfiguration {
                     "anyone who reaches the actuator's endpoint 'election' can run jobs and transfer the leadership: set"
                             + " management.endpoint.election.access=read-only (Spring Boot 3.4 and later), or protect it with Spring Security";
             if (isWritable && SECURITY_BEANS.stream().anyMatch(context::containsBean)) {
-                LOG.info("unless your rules of Spring Security cover it, {}", text);
+                LOG.info("unless your Spring Security rules protect that endpoint, {}", text);
             } else if (isWritable) {
                 LOG.warn(text);
             }

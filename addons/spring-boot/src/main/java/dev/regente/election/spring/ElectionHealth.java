@@ -19,25 +19,25 @@ import org.springframework.beans.factory.ObjectProvider;
  * The result of a health indicator, in a form that does not depend on the version of Spring Boot. The indicators exist
  * even without an election, or with a fake one, because a health group that names a missing indicator fails startup.
  *
- * @param trouble why the indicator is down; empty if it is up
+ * @param downReason why the indicator is down; empty if it is up
  */
-record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
+record ElectionHealth(Optional<String> downReason, Map<String, Object> details) {
 
     /**
      * Returns the liveness: whether this node takes part in the application's election and in those of its job groups.
      * All groups share one election node, so checking one of them suffices.
      */
-    static ElectionHealth live(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
+    static ElectionHealth checkLiveness(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         LeaderElection election = elections.getIfUnique();
-        Optional<String> trouble = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
-        return of(election, trouble.or(() -> jobs.groupElections().values().stream()
+        Optional<String> downReason = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
+        return of(election, downReason.or(() -> jobs.groupElections().values().stream()
                 .findAny()
                 .flatMap(Health::whyNotLive)
                 .map(why -> "job groups: " + why)));
     }
 
     /** Returns the readiness: whether this node knows a leader and is able to vote. */
-    static ElectionHealth ready(ObjectProvider<LeaderElection> elections) {
+    static ElectionHealth checkReadiness(ObjectProvider<LeaderElection> elections) {
         LeaderElection election = elections.getIfUnique();
         if (election instanceof Election real) {
             return of(election, Health.whyNotReady(real));
@@ -48,7 +48,7 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
 
     /** Returns this result, or DOWN if a component does not stop. */
     ElectionHealth withStuckComponents(@Nullable LeaderOnlyComponents components) {
-        return components == null ? this : new ElectionHealth(trouble.or(components::whyStuck), details);
+        return components == null ? this : new ElectionHealth(downReason.or(components::whyStuck), details);
     }
 
     /**
@@ -60,23 +60,23 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
             return this;
         }
         Map<String, Object> all = new LinkedHashMap<>(details);
-        List<String> ended = components.ended();
+        List<String> ended = components.findEndedComponents();
         if (!ended.isEmpty()) {
             all.put("stoppedComponents", ended);
         }
-        return new ElectionHealth(trouble.or(components::whyNotRunning), all);
+        return new ElectionHealth(downReason.or(components::whyNotRunning), all);
     }
 
     /** Returns this result, or DOWN if fenced transactions are waiting for a lock. */
     ElectionHealth withBlockedFences(@Nullable FenceWaits waits) {
-        return waits == null ? this : new ElectionHealth(trouble.or(waits::whyBlocked), details);
+        return waits == null ? this : new ElectionHealth(downReason.or(waits::describeLongWaits), details);
     }
 
-    private static ElectionHealth of(LeaderElection election, Optional<String> trouble) {
+    private static ElectionHealth of(LeaderElection election, Optional<String> downReason) {
         Optional<NodeId> leader =
                 election == null ? Optional.empty() : election.leadership().leader();
         String number = leader.map(id -> Integer.toString(id.number())).orElse("none");
-        return new ElectionHealth(trouble, Map.of("leader", number));
+        return new ElectionHealth(downReason, Map.of("leader", number));
     }
 
     /**
@@ -84,7 +84,7 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
      * appear only in the details: an instance with a new job must become ready, or the old leader, which lacks that
      * job, would never be replaced.
      */
-    static ElectionHealth jobs(LeaderOnlyJobs jobs) {
+    static ElectionHealth checkJobs(LeaderOnlyJobs jobs) {
         Map<String, Object> details = new LinkedHashMap<>();
         Map<String, Integer> overdue = new LinkedHashMap<>();
         for (LeaderOnlyMethod method : jobs.jobs()) {
@@ -94,7 +94,7 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
                 overdue.put(method.name(), slots);
             }
         }
-        Optional<String> trouble =
+        Optional<String> downReason =
                 details.isEmpty() ? Optional.empty() : Optional.of("these jobs cannot run: " + details.keySet());
         Map<String, String> groups = new LinkedHashMap<>();
         jobs.groupElections()
@@ -109,6 +109,6 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         if (!overdue.isEmpty()) {
             details.put("overdueSlots", overdue);
         }
-        return new ElectionHealth(trouble, details);
+        return new ElectionHealth(downReason, details);
     }
 }

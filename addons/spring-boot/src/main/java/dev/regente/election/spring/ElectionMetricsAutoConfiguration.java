@@ -18,9 +18,9 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(
         before = ElectionAutoConfiguration.class,
         afterName = {
-            // its name in Spring Boot 3
+            // the registry's auto-configuration in Spring Boot 3
             "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration",
-            // its name in Spring Boot 4
+            // the registry's auto-configuration in Spring Boot 4
             "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration"
         })
 @ConditionalOnClass(MeterRegistry.class)
@@ -29,25 +29,25 @@ public class ElectionMetricsAutoConfiguration {
 
     @Bean
     ElectionMeters regenteMeters(MeterRegistry registry, Environment environment) {
-        return new ElectionMeters(registry, tags(environment));
+        return new ElectionMeters(registry, createTags(environment));
     }
 
     @Bean
     JobMeters regenteJobMeters(MeterRegistry registry, Environment environment) {
-        return new JobMeters(registry, tags(environment));
+        return new JobMeters(registry, createTags(environment));
     }
 
-    private static Tags tags(Environment environment) {
+    private static Tags createTags(Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
         Tags cluster = Tags.of("cluster", settings.cluster());
-        // with a lease store, the node gets its number only when it starts
+        // With a lease store there is no node tag, because the node gets its number only when it starts.
         return settings.usesLeaseStore() ? cluster : cluster.and("node", settings.node());
     }
 
     @Bean
     SmartInitializingSingleton regenteGauges(ElectionMeters meters, ObjectProvider<Election> election) {
         return () -> election.stream()
-                // a mock in a test has no name
+                // Skip a mock in a test, whose name() returns null.
                 .filter(each -> each.name() != null)
                 .findFirst()
                 .ifPresent(meters::watch);

@@ -12,27 +12,27 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.convert.DurationStyle;
 
 /**
- * The properties {@code regente.*}.
+ * The starter's configuration properties, which have the prefix {@code regente}.
  *
- * @param cluster Name of the cluster. Nodes of other clusters are refused. With a database: spring.application.name, unless set.
- * @param node Number of this node in the list of peers. Without it, the peer whose host has the name of this machine or pod (HOSTNAME); else 1.
- * @param peers All nodes, the same text on each: 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Not needed with a database or Kubernetes.
- * @param bind Address to listen on, if it is not this node's address in the list of peers. With a database: any free port.
- * @param advertise Address of this application for callers of other nodes, such as https://orders-2.example.org:8443.
+ * @param cluster Name of the cluster. Nodes of other clusters are refused. With a database or Kubernetes, it defaults to spring.application.name.
+ * @param node Number of this node in the list of peers. Defaults to the number of the peer whose host name is that of this machine or pod (HOSTNAME), or to 1 if no peer matches.
+ * @param peers List of all nodes, which must be identical on every node, such as 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Not needed with a database or Kubernetes.
+ * @param bind Address to listen on, if it is not this node's address in the list of peers. With a database, the default is any free port.
+ * @param advertise Address of this application, which the other nodes can pass on to their clients while this node leads, such as https://orders-2.example.org:8443.
  * @param data Directory for the durable records of this node, such as its votes. Without it the node stores nothing, and tokens can repeat after restarts.
- * @param database Whether the application's database confirms leaders. Up to 64 instances then take part, without numbers, peers and directories.
+ * @param database Whether the leader is elected through a lease in the application's database. Up to 64 instances can then take part, and they need no node numbers, list of peers or data directories.
  * @param safety Guarantee against two simultaneous leaders: classic, tokens or leased.
  * @param algorithm Algorithm that chooses the candidate: bully or ring.
  * @param heartbeat Time between two heartbeats of a leader.
  * @param timeout Time without a heartbeat after which a leader is suspected.
- * @param lease How long a voter supports a leader, at the level leased. Unless set: 3s with a database, 15s with Kubernetes.
- * @param key File with the key that the nodes share, as the command "regente key" makes it.
+ * @param lease Duration of the leader's lease, at the safety level leased. The default is 3s with a database, and 15s with Kubernetes.
+ * @param key File with the key that the nodes share, which the command "regente key" creates.
  * @param insecure Whether nodes on other machines may take part without a key.
- * @param slots Directory for the slots of scheduled jobs, where all nodes run on one machine. Otherwise they are kept in the application's database.
+ * @param slots Directory in which the runs of scheduled jobs are recorded, if all nodes run on one machine. By default the runs are recorded in the application's database.
  * @param stopTimeout How long a shutdown or transfer waits for @LeaderOnly work, and how long a component may take to start.
- * @param reachableAt With a database: address at which other instances reach this one, if it is not the one it listens on, such as orders-1.example.org:7101.
- * @param openPort With a database: whether instances listen and connect to each other. Without that, a killed leader is noticed only when its lease is over.
- * @param schema Schema of Regente's tables (on MySQL: database). Without it, that of the first connection.
+ * @param reachableAt Address at which other instances reach this instance, such as orders-1.example.org:7101, if it differs from the address that this instance listens on. Applies with a database or Kubernetes.
+ * @param openPort Whether instances that use a database also open a port and connect to each other. If they do not, a killed leader is noticed only when its lease expires.
+ * @param schema Schema that holds Regente's tables (on MySQL, the database). Defaults to the schema of the first connection.
  * @param createTables Whether missing tables are created at the start. Switch it off if Flyway or Liquibase creates them.
  */
 @ConfigurationProperties("regente")
@@ -62,7 +62,10 @@ public record ElectionProperties(
     @ConstructorBinding
     public ElectionProperties {}
 
-    /** Creates the properties with the defaults for the port and the tables of a database. */
+    /**
+     * Creates the properties with the defaults for {@code reachableAt}, {@code openPort}, {@code schema} and {@code
+     * createTables}.
+     */
     public ElectionProperties(
             String cluster,
             int node,
@@ -103,7 +106,7 @@ public record ElectionProperties(
                 true);
     }
 
-    /** Creates the properties with the default time for a stop. */
+    /** Creates the properties with the default {@code stopTimeout}, for an election without a database. */
     public ElectionProperties(
             String cluster,
             int node,

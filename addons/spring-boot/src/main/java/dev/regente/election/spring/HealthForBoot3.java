@@ -21,25 +21,26 @@ public class HealthForBoot3 {
             ObjectProvider<LeaderElection> election,
             LeaderOnlyJobs jobs,
             ObjectProvider<LeaderOnlyComponents> components) {
-        return () -> health(ElectionHealth.live(election, jobs).withStuckComponents(components.getIfAvailable()));
+        return () ->
+                toHealth(ElectionHealth.checkLiveness(election, jobs).withStuckComponents(components.getIfAvailable()));
     }
 
     @Bean
     HealthIndicator electionReadyHealthIndicator(ObjectProvider<LeaderElection> election) {
-        return () -> health(ElectionHealth.ready(election));
+        return () -> toHealth(ElectionHealth.checkReadiness(election));
     }
 
     @Bean
     HealthIndicator electionJobsHealthIndicator(
             LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components, ObjectProvider<FenceWaits> waits) {
-        return () -> health(ElectionHealth.jobs(jobs)
+        return () -> toHealth(ElectionHealth.checkJobs(jobs)
                 .withFailedComponents(components.getIfAvailable())
                 .withBlockedFences(waits.getIfAvailable()));
     }
 
-    private static Health health(ElectionHealth state) {
+    private static Health toHealth(ElectionHealth state) {
         Health.Builder health = Health.up();
-        state.trouble().ifPresent(why -> health.down().withDetail("reason", why));
+        state.downReason().ifPresent(why -> health.down().withDetail("reason", why));
         return health.withDetails(state.details()).build();
     }
 }

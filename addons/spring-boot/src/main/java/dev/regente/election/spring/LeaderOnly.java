@@ -25,19 +25,19 @@ import java.lang.annotation.Target;
  * {@code regente.stop-timeout}.
  *
  * <p>The method must return {@code void} and be called from outside its bean, as with every annotation that Spring
- * intercepts. {@link CurrentToken} has its fencing token.
+ * intercepts. The method can read its fencing token from {@link CurrentToken}.
  *
  * <p>On the class or the {@code @Bean} method of a {@link org.springframework.context.SmartLifecycle}, it makes the
- * bean a <em>component</em>: started after each election of this node, stopped completely before a
+ * bean a <em>component</em>. A component is started each time this node is elected, stopped completely before a
  * {@linkplain LeadershipTransfer graceful transfer} or shutdown, and stopped at once when the leadership is lost. The
- * attributes are for methods.
+ * annotation's attributes apply only to methods.
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LeaderOnly {
     /**
      * The name under which the slots of the job are stored, the same on all nodes. By default {@code Class.method}, or
-     * {@code bean.method} if several beans have the same. May contain {@code ${...}}.
+     * {@code bean.method} if several beans would get the same name. May contain {@code ${...}}.
      */
     String name() default "";
 
@@ -57,14 +57,14 @@ public @interface LeaderOnly {
      * again with a growing pause, and the later slots wait.
      *
      * <p>Effects outside that transaction, such as a mail or a {@code REQUIRES_NEW} transaction, happen again with each
-     * attempt. The application does not start where the promise cannot hold, for example without a {@code cron} or
+     * attempt. Startup fails if the guarantee cannot be given, for example without a {@code cron} or
      * {@code fixedRate} schedule.
      */
     boolean exactlyOnce() default false;
 
     /**
      * The maximum number of missed slots to run. The newest ones run, and older ones are dropped. The default, -1,
-     * stands for 1, and with {@link #exactlyOnce} for 10,000.
+     * means 1 for an ordinary job and 10,000 for an {@link #exactlyOnce} job.
      */
     int catchUp() default -1;
 

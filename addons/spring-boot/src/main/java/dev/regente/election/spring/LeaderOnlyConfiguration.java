@@ -50,7 +50,7 @@ public class LeaderOnlyConfiguration {
         NodeSettings settings = new NodeSettings(environment);
         // ElectionProperties cannot be used here: that bean exists only if the starter creates the election.
         Duration stopTimeout = settings.stopTimeout();
-        Supplier<@Nullable SlotStore> stores = () -> slots(store, database, environment);
+        Supplier<@Nullable SlotStore> stores = () -> findSlotStore(store, database, environment);
         JobGroups groups = new JobGroups(
                 new JobGroup(election::getIfAvailable, stopTimeout), groupNodes::getIfAvailable, stores, stopTimeout);
         return new LeaderOnlyJobs(
@@ -62,7 +62,7 @@ public class LeaderOnlyConfiguration {
                 stopTimeout);
     }
 
-    private static @Nullable SlotStore slots(
+    private static @Nullable SlotStore findSlotStore(
             ObjectProvider<SlotStore> store, ApplicationDatabase database, Environment environment) {
         SlotStore own = store.getIfAvailable();
         NodeSettings settings = new NodeSettings(environment);
@@ -72,12 +72,12 @@ public class LeaderOnlyConfiguration {
         } else if (directory != null) {
             return SlotStore.inFiles(directory);
         } else if (settings.usesKubernetes()) {
-            return new KubernetesSettings(environment).slots();
+            return new KubernetesSettings(environment).createSlotStore();
         }
         DataSource only = database.find(
                 "recording the runs of scheduled @LeaderOnly methods needs",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
-        return only == null ? null : new DatabaseSettings(environment, database).slots();
+        return only == null ? null : new DatabaseSettings(environment, database).createSlotStore();
     }
 
     @Bean
@@ -105,6 +105,6 @@ public class LeaderOnlyConfiguration {
     /** Connects the jobs to Spring's scheduler. Spring calls the configurer only if scheduling is enabled. */
     @Bean
     SchedulingConfigurer regenteMissedSlots(LeaderOnlyJobs jobs) {
-        return jobs::startSchedule;
+        return jobs::onSchedulingStarted;
     }
 }

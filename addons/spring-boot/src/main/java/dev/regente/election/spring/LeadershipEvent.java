@@ -16,10 +16,13 @@ import dev.regente.election.RevokeReason;
  * exception, this node gives up the leadership, so that another node does the work.
  */
 public sealed interface LeadershipEvent {
-    /** This node leads. The leadership may be over when the event arrives: check {@code lead.isValid()}. */
+    /**
+     * This node has become the leader. The leadership may already be over when the event arrives, so check {@code
+     * lead.isValid()}.
+     */
     record Elected(Lead lead) implements LeadershipEvent {}
 
-    /** A leadership of this node has ended. Follows the {@link Elected} event of that leadership. */
+    /** A leadership of this node has ended. This event follows the {@link Elected} event of that leadership. */
     record Revoked(Lead lead, RevokeReason reason) implements LeadershipEvent {}
 
     /** This node has learned of a new leader, or no longer knows one. */

@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * A bean that transfers leadership gracefully. Use it instead of {@link dev.regente.election.Election#handOff}, which
- * does not wait for {@link LeaderOnly} work, so that the next leader may start that work while it still runs here.
+ * does not wait for {@link LeaderOnly} work, so that the next leader may start that work while it is still running on
+ * this node.
  */
 public interface LeadershipTransfer {
     /**
@@ -13,8 +14,9 @@ public interface LeadershipTransfer {
      * takes longer than {@code regente.stop-timeout}, or the election refuses, this node goes on leading and starts its
      * components again. Do not call it on a thread that a component waits for when it stops.
      *
-     * @param target the number of the next leader, or 0 for the best follower
-     * @return the result; a refusal is a result with its reason
+     * @param target the node number of the next leader, or 0 to let the election choose the most suitable follower
+     * @return the result of the transfer. If the transfer is refused, the future completes normally and the result
+     *     gives the reason
      */
     CompletableFuture<HandOffResult> handOff(int target);
 }

@@ -11,10 +11,10 @@ package dev.regente.election.spring;
  * }
  * }</pre>
  *
- * <p>Call it before the transaction reads anything. The first call under a token stores that token, so that older
- * leaders commit nothing afterwards; it waits for at most twice {@code regente.fence-timeout}. The fence takes no lock
- * until the commit, so the transaction may be idle for any time before. A call during the commit, as from a
- * {@code BEFORE_COMMIT} listener, checks the token at once.
+ * <p>Call {@code atCommit} before the transaction reads anything. The first call under a token stores that token, so
+ * that older leaders commit nothing afterwards; it waits for at most twice {@code regente.fence-timeout}. The fence
+ * takes no lock until the commit, so the transaction may be idle for any length of time before it commits. A call
+ * during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once.
  *
  * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
  */
@@ -25,10 +25,10 @@ public interface TransactionFence {
      * {@link dev.regente.election.fencing.StaleTokenException}. After a refusal the transaction is rolled back, even if
      * the exception is caught.
      *
-     * @param resource names the data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one election or job
-     *     group may use it
-     * @throws dev.regente.election.NotLeaderException if there is no such token
-     * @throws IllegalStateException outside a transaction
+     * @param resource the name of the protected data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one
+     *     election or job group may use it
+     * @throws dev.regente.election.NotLeaderException if there is no current token and this instance is not the leader
+     * @throws IllegalStateException if no transaction is active
      */
     void atCommit(String resource);
 

@@ -151,9 +151,9 @@ class DatabaseJobsIT {
     void followerShowsOverdueSlotsInItsHealthDetails() throws Exception {
         LeaderOnlyJobs jobs =
                 start(FakeElection.leading().follow(2), WithSlots.class).getBean(LeaderOnlyJobs.class);
-        await(() -> !ElectionHealth.jobs(jobs).details().isEmpty());
-        assertThat(ElectionHealth.jobs(jobs).trouble()).isEmpty();
-        assertThat(ElectionHealth.jobs(jobs).details().get("overdueSlots"))
+        await(() -> !ElectionHealth.checkJobs(jobs).details().isEmpty());
+        assertThat(ElectionHealth.checkJobs(jobs).downReason()).isEmpty();
+        assertThat(ElectionHealth.checkJobs(jobs).details().get("overdueSlots"))
                 .isInstanceOfSatisfying(Map.class, overdue -> assertThat(overdue.containsKey("job"))
                         .isTrue());
     }

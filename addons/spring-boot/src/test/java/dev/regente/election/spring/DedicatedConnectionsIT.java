@@ -276,7 +276,7 @@ class DedicatedConnectionsIT {
         CountDownLatch poolHasOne = new CountDownLatch(1);
         AtomicReference<Connection> late = new AtomicReference<>(DriverManager.getConnection(url));
         Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> TenantFreeConnector.call(() -> {
+        assertThatThrownBy(() -> TenantFreeConnector.openOnNewThread(() -> {
                     poolHasOne.await();
                     return late.get();
                 }))

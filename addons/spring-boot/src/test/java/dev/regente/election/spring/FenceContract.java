@@ -332,13 +332,13 @@ abstract class FenceContract {
                     .isInstanceOf(DataAccessException.class)
                     .as("the fence's own limit ends the wait, not that of the server")
                     .hasMessageNotContaining("Lock wait timeout");
-            assertThat(well.withBlockedFences(instance.waits).trouble())
+            assertThat(well.withBlockedFences(instance.waits).downReason())
                     .get()
                     .asString()
                     .contains("[orders]", "paused");
         }
         await(() -> commits(() -> instance.fenced(2, () -> instance.ship(2))));
-        assertThat(well.withBlockedFences(instance.waits).trouble()).isEmpty();
+        assertThat(well.withBlockedFences(instance.waits).downReason()).isEmpty();
         assertThat(shipped(outside)).containsExactly(2L);
     }
 

@@ -136,7 +136,7 @@ class JobGroupsIT {
         LeaderOnlyJobs jobs = worker.getBean(LeaderOnlyJobs.class);
         ElectionEndpoint endpoint = new ElectionEndpoint(worker.getBeanProvider(LeaderElection.class), jobs);
         await(() -> Map.of("mail", "leads")
-                .equals(ElectionHealth.jobs(jobs).details().get("groups")));
+                .equals(ElectionHealth.checkJobs(jobs).details().get("groups")));
         await(() -> endpoint.run("mail").equals(Map.of("done", true)));
         assertThat(endpoint.state()).containsKey("groups");
     }

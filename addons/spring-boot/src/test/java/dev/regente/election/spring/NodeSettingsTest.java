@@ -93,12 +93,12 @@ class NodeSettingsTest {
     @Test
     void directoryIsNeverOnClassPath() {
         Path onClassPath = Path.of("/classes/data");
-        assertThat(settings("regente.data", "data").path("regente.data", onClassPath))
+        assertThat(settings("regente.data", "data").resolvePath("regente.data", onClassPath))
                 .isEqualTo(Path.of("data"));
-        assertThat(settings("regente.data", "file:/var/data").path("regente.data", onClassPath))
+        assertThat(settings("regente.data", "file:/var/data").resolvePath("regente.data", onClassPath))
                 .isEqualTo(onClassPath);
-        assertThat(settings().path("regente.data", null)).isNull();
-        assertThat(settings("regente.key", "no-such-file").file("regente.key", onClassPath))
+        assertThat(settings().resolvePath("regente.data", null)).isNull();
+        assertThat(settings("regente.key", "no-such-file").resolveFile("regente.key", onClassPath))
                 .isEqualTo(onClassPath);
     }
 }

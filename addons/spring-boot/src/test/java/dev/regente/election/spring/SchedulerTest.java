@@ -117,7 +117,7 @@ class SchedulerTest {
             @Scheduled(fixedRate = 100)
             @LeaderOnly
             public void observe() {
-                RUNS.add("runs: " + jobs.getObject().running());
+                RUNS.add("runs: " + jobs.getObject().runningMethodNames());
             }
         }
     }
@@ -137,7 +137,8 @@ class SchedulerTest {
                 TestContext.start(FakeElection.leading(), Observer.class, "regente.slots", directory.toString())) {
             assertThat(next()).isEqualTo("runs: [Watch.observe]");
             context.stop();
-            assertThat(context.getBean(LeaderOnlyJobs.class).running()).isEmpty();
+            assertThat(context.getBean(LeaderOnlyJobs.class).runningMethodNames())
+                    .isEmpty();
         }
     }
 

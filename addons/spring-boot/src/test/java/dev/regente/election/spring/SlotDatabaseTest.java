@@ -69,7 +69,7 @@ class SlotDatabaseTest {
         try (var context = TestContext.start(election, OneIsPrimary.class)) {
             context.getBean(LeaderOnlyJobs.class).jobs().get(0).job().runDue(election);
             assertThat(ASKED).containsOnly("orders");
-            assertThat(ElectionHealth.jobs(context.getBean(LeaderOnlyJobs.class))
+            assertThat(ElectionHealth.checkJobs(context.getBean(LeaderOnlyJobs.class))
                             .details()
                             .toString())
                     .contains("Job.run", "for the test");

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
  * billing.tick();
  * }</pre>
  *
- * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the leader and
- * with the lock of this object held. What they throw reaches that thread.
+ * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the
+ * leader and with the lock of this object held. An exception from a callback propagates to that thread.
  */
 public final class FakeElection implements LeaderElection {
     /** The token of {@link #leading()}. */
@@ -82,7 +82,7 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    /** Sets the address that {@link #leaderService} returns while this node number leads. */
+    /** Sets the address that {@link #leaderService} returns while the node with the number {@code node} leads. */
     public synchronized FakeElection advertise(int node, String address) {
         services.put(NodeId.of(node), new Service(address, Map.of()));
         return this;
@@ -91,14 +91,14 @@ public final class FakeElection implements LeaderElection {
     /**
      * Makes this node the leader. If it leads already, that leadership ends first, as {@link RevokeReason#RENEWED}.
      *
-     * @param token larger than every earlier one, as in a real election
+     * @param token the fencing token, which must be larger than every earlier token, as in a real election
      */
     public synchronized FakeElection lead(long token) {
         if (token <= leadership.term()) {
             throw new IllegalArgumentException(
                     "a new token must be larger than the current term " + leadership.term() + ", but was " + token);
         }
-        endLeadership(leaderless(), RevokeReason.RENEWED);
+        endLeadership(leaderlessState(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> leads(token));
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         checksLeft = NO_LIMIT;
@@ -106,7 +106,10 @@ public final class FakeElection implements LeaderElection {
         return this;
     }
 
-    /** Makes another node the leader, under the next token. A leadership of this node ends as {@link RevokeReason#SUPERSEDED}. */
+    /**
+     * Makes another node the leader, under the next token. A leadership of this node ends as {@link
+     * RevokeReason#SUPERSEDED}.
+     */
     public synchronized FakeElection follow(int leader) {
         if (leader == SELF.number()) {
             throw new IllegalArgumentException(
@@ -125,11 +128,11 @@ public final class FakeElection implements LeaderElection {
 
     /** Leaves the cluster without a leader. A leadership of this node ends for this reason. */
     public synchronized FakeElection loseLeader(RevokeReason reason) {
-        endLeadership(leaderless(), reason);
+        endLeadership(leaderlessState(), reason);
         return this;
     }
 
-    private Leadership leaderless() {
+    private Leadership leaderlessState() {
         return new Leadership(Optional.empty(), leadership.term(), false, false, Instant.now());
     }
 
@@ -143,8 +146,8 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Ends the leadership of this node after the code under test has checked this many more times whether it leads: for code
-     * that checks once and acts later. Every check counts, {@link Lead#isValid} too.
+     * Ends the leadership of this node after the code under test has checked {@code checks} more times whether it
+     * leads. Use it to test code that checks once and acts later. Every check counts, including {@link Lead#isValid}.
      */
     public synchronized FakeElection loseLeadAfter(int checks) {
         checksLeft = checks;
@@ -152,7 +155,8 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Makes {@link #clockOffset} report that this node's wall clock is ahead by this much; negative if it is behind.
+     * Makes {@link #clockOffset} report that this node's wall clock is ahead by {@code offset}. A negative offset means
+     * that the clock is behind.
      */
     public synchronized FakeElection clockAhead(Duration offset) {
         clockOffset = Optional.of(offset);
@@ -167,6 +171,7 @@ public final class FakeElection implements LeaderElection {
         return lead != null && lead.token() == token && isLeader();
     }
 
+    /** Returns whether this node leads. Each call counts as one check for {@link #loseLeadAfter}. */
     @Override
     public synchronized boolean isLeader() {
         if (lead != null && checksLeft == 0) {
@@ -188,7 +193,7 @@ public final class FakeElection implements LeaderElection {
         return leadership;
     }
 
-    /** Returns what {@link #advertise} has set for the leader. */
+    /** Returns the address that {@link #advertise} has set for the current leader. */
     @Override
     public synchronized Optional<Service> leaderService() {
         return leadership().leader().map(services::get);
@@ -206,7 +211,7 @@ public final class FakeElection implements LeaderElection {
         return leadership();
     }
 
-    /** Returns what {@link #clockAhead} has set; empty before. */
+    /** Returns the offset that {@link #clockAhead} has set, or empty if it was never called. */
     @Override
     public synchronized Optional<Duration> clockOffset() {
         return clockOffset;

@@ -11,7 +11,7 @@ import java.util.Map;
  * received before it is sent. Vector clocks are kept only for small clusters, because long vectors are unreadable.
  */
 public final class CausalClocks {
-    /** The largest cluster with vector clocks. */
+    /** The maximum cluster size for which vector clocks are kept. */
     static final int VECTOR_NODES = 16;
 
     private static final int IN_FLIGHT = 1 << 18;
@@ -29,12 +29,12 @@ public final class CausalClocks {
     @SuppressWarnings("ArrayRecordComponent") // stamps are never compared
     private record Stamp(long lamport, long[] vector) {}
 
-    /** Keeps vector clocks if there are at most {@value #VECTOR_NODES} nodes. */
+    /** Creates the clocks of these nodes, with vector clocks if there are at most {@value #VECTOR_NODES} nodes. */
     public CausalClocks(List<Integer> nodes) {
         this(nodes, VECTOR_NODES);
     }
 
-    /** Keeps vector clocks if there are at most {@code vectorNodes} nodes. */
+    /** Creates the clocks of these nodes, with vector clocks if there are at most {@code vectorNodes} nodes. */
     public CausalClocks(List<Integer> nodes, int vectorNodes) {
         for (int node : nodes) {
             indices.put(node, indices.size());
@@ -43,7 +43,10 @@ public final class CausalClocks {
         vectors = nodes.size() <= vectorNodes ? new long[nodes.size()][nodes.size()] : null;
     }
 
-    /** Advances the clocks for an event that received no message, or one whose sending is not known. */
+    /**
+     * Advances the clocks for an event that received no message, or that received a message whose sending was not
+     * recorded.
+     */
     public void step(int node) {
         int index = indices.get(node);
         lamport[index]++;
@@ -78,7 +81,10 @@ public final class CausalClocks {
         return lamport[indices.get(node)];
     }
 
-    /** Returns the vector clock of a node, in the order of nodes; empty if none is kept. */
+    /**
+     * Returns the vector clock of a node, with one entry per node in the configured order, or an empty list if vector
+     * clocks are not kept.
+     */
     public List<Long> vector(int node) {
         List<Long> vector = new ArrayList<>();
         if (vectors != null) {

@@ -20,15 +20,19 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Writes a simulated run in the trace format, one JSON object per line ({@code docs/simulator/trace-format.md}). Must
- * be the last checker, so that violations found by others follow the event that caused them. Does not change the run.
+ * Writes a simulated run in the trace format, one JSON object per line ({@code docs/simulator/trace-format.md}). It
+ * must be registered as the last checker, so that a violation found by another checker follows the event that caused
+ * it. Tracing does not change the run.
  */
 public final class RunTrace implements Checker {
     /** The name of the format, in the first line. */
     public static final String FORMAT = "regente-trace";
     /** The version of the format. */
     public static final int VERSION = 1;
-    /** The most events in a trace; later ones are left out, and the last line says so. */
+    /**
+     * The maximum number of events in a trace. Later events are left out, and the last line marks the trace as
+     * incomplete.
+     */
     public static final long MAX_EVENTS = 1_000_000;
 
     private static final long NO_END = Long.MAX_VALUE / 2;
@@ -51,8 +55,9 @@ public final class RunTrace implements Checker {
     /**
      * Traces a run of this scenario.
      *
-     * @param out receives the lines, without line ends, or null; what it throws ends the run
-     * @param brief receives the lines without vector clocks, which need much space and follow from the rest; or null
+     * @param out receives each line, without a line break; may be null. An exception that it throws ends the run
+     * @param brief receives each line without its vector clock, which takes much space and can be derived from the
+     *     other fields; may be null
      */
     public RunTrace(Consumer<String> out, Consumer<String> brief, Scenario scenario) {
         this.out = out;
@@ -74,21 +79,21 @@ public final class RunTrace implements Checker {
     }
 
     /** Adds the program's version to the first line; null omits it. */
-    public RunTrace withProgramVersion(String itsVersion) {
-        version = itsVersion;
+    public RunTrace withProgramVersion(String programVersion) {
+        version = programVersion;
         return this;
     }
 
     private void write(JsonLine line) {
         if (out != null) {
-            out.accept(TraceLabels.show(line.toString(), NodeLabels.of(scenario)));
+            out.accept(TraceLabels.relabel(line.toString(), NodeLabels.of(scenario)));
         }
         if (brief != null) {
-            brief.accept(TraceLabels.show(line.without("vector").toString(), NodeLabels.of(scenario)));
+            brief.accept(TraceLabels.relabel(line.without("vector").toString(), NodeLabels.of(scenario)));
         }
     }
 
-    private void writeHead() {
+    private void writeHeaderOnce() {
         if (headWritten) {
             return;
         }
@@ -116,9 +121,9 @@ public final class RunTrace implements Checker {
 
     @Override
     public void after(Occurrence o, World world) {
-        writeHead();
+        writeHeaderOnce();
         if (events < MAX_EVENTS) {
-            write(event(o, world));
+            write(toJson(o, world));
         }
         events++;
         if (world instanceof Simulation simulation) {
@@ -145,9 +150,9 @@ public final class RunTrace implements Checker {
         return all.size();
     }
 
-    /** Writes the last lines. Must be called once, after the run. */
+    /** Writes the remaining violations and the summary line. Call this method once, after the run. */
     public void end(ScenarioRun.Outcome outcome) {
-        writeHead();
+        writeHeaderOnce();
         writeViolations(outcome.violations(), violations, false);
         writeViolations(outcome.findings(), findings, true);
         write(new JsonLine()
@@ -165,7 +170,7 @@ public final class RunTrace implements Checker {
                                 .toList()));
     }
 
-    private JsonLine event(Occurrence o, World world) {
+    private JsonLine toJson(Occurrence o, World world) {
         NodeId node = o.node();
         String what = EventFields.subject(o.event(), o.detail());
         JsonLine event = fields.event(o.index(), o.atNanos(), node, o.kind().word(), o.part(), what, o.cause());
@@ -189,7 +194,7 @@ public final class RunTrace implements Checker {
         boolean began = o.kind() == Occurrence.Kind.STARTED;
         if (node != null) {
             fields.role(event, node, began, o.kind() == Occurrence.Kind.CRASHED, o.notices());
-            lease(event, o, world);
+            addLeaseEnd(event, o, world);
         }
         if (states && o.part() != null && o.event() != null && o.failure() == null) {
             fields.state(
@@ -202,7 +207,7 @@ public final class RunTrace implements Checker {
             event.with("timers", running);
         }
         if (o.kind() == Occurrence.Kind.NETWORK && world.nodes().size() <= CUT_NODES) {
-            cuts(event, world);
+            addCutLinks(event, world);
         }
         if (o.failure() != null) {
             event.with("threw", o.failure().toString());
@@ -214,7 +219,7 @@ public final class RunTrace implements Checker {
      * Adds the end of a leader's lease, converted to virtual time. It is added again after a pause, because the node's
      * clock may have stopped meanwhile.
      */
-    private void lease(JsonLine event, Occurrence o, World world) {
+    private void addLeaseEnd(JsonLine event, Occurrence o, World world) {
         for (Notice notice : o.notices()) {
             if (notice instanceof ElectionNotice.LeadUntil until && until.untilNanos() < NO_END) {
                 leases.put(o.node(), until.untilNanos());
@@ -230,7 +235,7 @@ public final class RunTrace implements Checker {
         }
     }
 
-    private static void cuts(JsonLine event, World world) {
+    private static void addCutLinks(JsonLine event, World world) {
         List<String> cuts = new ArrayList<>();
         for (NodeId from : world.nodes()) {
             for (NodeId to : world.nodes()) {

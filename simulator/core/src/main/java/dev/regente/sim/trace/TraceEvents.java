@@ -46,7 +46,7 @@ public final class TraceEvents {
         return event;
     }
 
-    /** Adds the message that was received or dropped. */
+    /** Adds the message that was received or dropped to the JSON of an event. */
     public void message(JsonLine event, long id, NodeId from, String type, Object content) {
         event.with(
                 "message",
@@ -75,7 +75,7 @@ public final class TraceEvents {
         }
     }
 
-    /** Adds a message that the node sent in this event. */
+    /** Adds a message that the node sent in this event, and returns the JSON object of the message. */
     public JsonLine sent(JsonLine event, NodeId from, long id, NodeId to, String type, Object content) {
         clocks.send(from.number(), id);
         JsonLine sent = new JsonLine()
@@ -93,7 +93,10 @@ public final class TraceEvents {
         explanations.forEach(why -> EventFields.addExplanation(event, why));
     }
 
-    /** Adds role, term and leader, if a process began or ended or these notices changed them. */
+    /**
+     * Adds the node's role, term and leader to the event if its process started or stopped, or if the notices changed
+     * any of the three.
+     */
     public void role(JsonLine event, NodeId node, boolean began, boolean ended, List<Notice> notices) {
         boolean changed = began || ended;
         if (changed) {
@@ -111,7 +114,7 @@ public final class TraceEvents {
     /**
      * Adds the role of a node whose earlier notices are not known, as far as its saved state shows it.
      *
-     * @param state null if the node is down
+     * @param state the saved state of the kernel, or null if the node is down
      */
     public void role(JsonLine event, NodeId node, Value state) {
         PublishedRole role = new PublishedRole();

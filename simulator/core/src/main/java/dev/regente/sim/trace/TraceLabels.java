@@ -18,7 +18,7 @@ final class TraceLabels {
 
     private TraceLabels() {}
 
-    static String show(String line, NodeLabels labels) {
+    static String relabel(String line, NodeLabels labels) {
         if (labels.equals(NodeLabels.SAME)) {
             return line;
         }
@@ -27,13 +27,13 @@ final class TraceLabels {
         Matcher field = FIELD.matcher(line);
         int done = 0;
         while (field.find()) {
-            out.append(line, done, field.start(2)).append(value(field.group(1), field.group(2), labels));
+            out.append(line, done, field.start(2)).append(relabelValue(field.group(1), field.group(2), labels));
             done = field.end();
         }
         return out.append(line, done, line.length()).toString();
     }
 
-    private static String value(String name, String json, NodeLabels labels) {
+    private static String relabelValue(String name, String json, NodeLabels labels) {
         if (name.equals("name")) {
             return json; // written by the user, so it is left unchanged
         } else if (!json.startsWith("\"")) {

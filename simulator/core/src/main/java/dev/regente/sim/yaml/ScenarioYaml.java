@@ -10,7 +10,7 @@ import java.util.List;
 
 /** Reads and writes scenarios in YAML. Reading the output of {@link #write} gives an equal scenario. */
 public final class ScenarioYaml {
-    /** The size limit of a scenario. */
+    /** The maximum length of a scenario text, in characters. */
     public static final int MAX_CHARS = 4_000_000;
 
     private ScenarioYaml() {}
@@ -19,21 +19,21 @@ public final class ScenarioYaml {
      * Reads a scenario.
      *
      * @param source the name of the text in error messages, such as a file name
-     * @throws ScenarioException if it is invalid, with the position
+     * @throws ScenarioException if the scenario is invalid; the message gives the position of the error
      */
     public static Scenario read(String source, String yaml) {
         return read(source, yaml, List.of());
     }
 
-    /** Reads a scenario and replaces values by these settings. */
+    /** Reads a scenario and overrides its values with these settings. */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings) {
         return read(source, yaml, settings, null);
     }
 
     /**
-     * Reads a scenario that may name files.
+     * Reads a scenario that may refer to data files.
      *
-     * @param files reads them; null if the scenario may not refer to files
+     * @param files reads the data files that the scenario names; null if the scenario may not refer to files
      */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings, DataFiles files) {
         if (yaml.length() > MAX_CHARS) {

@@ -1,2 +1,2 @@
-/** Reads scenarios from YAML; errors have their position. */
+/** Reads scenarios from YAML. Each error message gives the line and column of the error. */
 package dev.regente.sim.yaml;

@@ -5,14 +5,17 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Holds the slot and the fencing token of the leader-only method that runs on the current thread. */
+/**
+ * Holds the slot (the time at which the run was due) and the fencing token of the leader-only method that runs on the
+ * current thread.
+ */
 public final class CurrentRun {
     private static final ThreadLocal<Instant> SLOT = new ThreadLocal<>();
     private static final ThreadLocal<Long> TOKEN = new ThreadLocal<>();
 
     private CurrentRun() {}
 
-    /** Returns the slot, or empty if the method does not run for one. */
+    /** Returns the slot, or empty if the current call is not a scheduled run. */
     public static Optional<Instant> slot() {
         return Optional.ofNullable(SLOT.get());
     }
@@ -32,7 +35,7 @@ public final class CurrentRun {
         return token == null ? OptionalLong.empty() : OptionalLong.of(token);
     }
 
-    /** Sets the token, and returns the previous one. In both, 0 stands for no token. */
+    /** Sets the token, and returns the previous one. The value 0 means that there is no token. */
     public static long swapToken(long token) {
         long previous = token().orElse(0);
         if (token == 0) {

@@ -49,7 +49,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         @Override
         protected Map<String, Lifecycle> getLifecycleBeans() {
             Map<String, Lifecycle> all = super.getLifecycleBeans();
-            all.keySet().removeAll(annotatedNames(beans));
+            all.keySet().removeAll(findAnnotatedBeanNames(beans));
             return all;
         }
     }
@@ -60,12 +60,12 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         this.listenerIds = listenerIds;
     }
 
-    /** Returns the components in the order of their start. */
+    /** Returns the components in the order in which they must be started. */
     List<LeaderOnlyComponent> components() {
         return components;
     }
 
-    private static List<String> annotatedNames(ConfigurableListableBeanFactory beans) {
+    private static List<String> findAnnotatedBeanNames(ConfigurableListableBeanFactory beans) {
         return Stream.of(beans.getBeanDefinitionNames())
                 .filter(name -> !beans.getBeanDefinition(name).isAbstract())
                 .filter(name -> beans.findAnnotationOnBean(name, LeaderOnly.class, false) != null)
@@ -82,21 +82,21 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
 
-    private String targetName(String name) {
+    private String resolveTargetName(String name) {
         String target = ScopedProxyUtils.getTargetBeanName(name);
         return beans.containsBeanDefinition(target) ? target : name;
     }
 
     @Override
     public void start() {
-        List<String> names = annotatedNames(beans);
+        List<String> names = findAnnotatedBeanNames(beans);
         List<LeaderOnlyComponent> found =
                 new ArrayList<>(names.stream().map(this::createComponent).toList());
         // Spring lists a singleton after those that it depends on, which gives the start order within a phase.
         List<String> created = List.of(beans.getSingletonNames());
         found.sort(Comparator.comparingInt(each -> created.indexOf(each.name())));
         for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : findContainers()) {
-            container.takeOver();
+            container.prepareForLeaderControl();
             context.addApplicationListener(container);
             found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of()));
         }
@@ -123,7 +123,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     }
 
     private LeaderOnlyComponent createComponent(String name) {
-        String target = targetName(name);
+        String target = resolveTargetName(name);
         if (!(beans.getBean(target) instanceof Lifecycle bean)
                 || !beans.isSingleton(name)
                 || beans.getBean(target) != bean) {
@@ -158,7 +158,7 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     private Set<ListenerContainer> findContainers() {
         Set<ListenerContainer> found = new LinkedHashSet<>();
         List<ListenerContainer> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
-                .flatMap(registry -> ListenerContainer.allIn(registry).stream())
+                .flatMap(registry -> ListenerContainer.findAllIn(registry).stream())
                 .sorted(Comparator.comparing(ListenerContainer::id))
                 .toList();
         for (String id : listenerIds) {
@@ -173,7 +173,9 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
                                 + " group and its offsets are lost. With spring.main.lazy-initialization, its bean needs @Lazy(false)");
             }
             found.addAll(named);
-            all.stream().filter(each -> named.stream().anyMatch(each::runsWith)).forEach(found::add);
+            all.stream()
+                    .filter(each -> named.stream().anyMatch(each::mustRunWith))
+                    .forEach(found::add);
         }
         return found;
     }
@@ -199,7 +201,10 @@ public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor 
     @Override
     public void stop() {}
 
-    /** Stays true after a stop, so that a restarted context does not search again. */
+    /**
+     * Returns true once the search has run. It stays true after a stop, so that a restarted context does not search
+     * again.
+     */
     @Override
     public boolean isRunning() {
         return hasSearched;

@@ -25,7 +25,7 @@ final class LeaderOnlyComponent {
     private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final String name;
-    /** Returns the bean, which is another object after each refresh of its scope. */
+    /** Supplies the bean. A refresh-scoped bean is a new object after each refresh. */
     private final Supplier<Lifecycle> source;
 
     private final List<String> dependencies;
@@ -39,8 +39,8 @@ final class LeaderOnlyComponent {
     private volatile @Nullable String failure;
     private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
     /**
-     * The thread that is inside the bean's {@code start} and has not been interrupted. It and {@link #startBegan} are
-     * guarded by {@code this}.
+     * The thread that is inside the bean's {@code start} and has not been interrupted. This field and {@link
+     * #startBegan} are guarded by {@code this}.
      */
     private @Nullable Thread starter;
 
@@ -70,7 +70,7 @@ final class LeaderOnlyComponent {
         return stopRequest.getCount() > 0;
     }
 
-    /** Whether a start has succeeded in this leadership. */
+    /** Returns whether a start has succeeded in this leadership. */
     boolean hasStarted() {
         return shouldRun() && hasStarted;
     }
@@ -105,7 +105,7 @@ final class LeaderOnlyComponent {
         hasEnded = false;
         failure = null;
         stopRequest = new CountDownLatch(1);
-        launch(onChange);
+        startControlThread(onChange);
     }
 
     /** Requests a stop, and returns at once. A start that is in progress ends first. */
@@ -120,7 +120,7 @@ final class LeaderOnlyComponent {
     void stopIfStartedByOthers(Runnable onChange) {
         if (hasStopped() && bean.isRunning()) {
             LOG.warn("{} may run only on the leader, but other code has started it. Stopping it again", name);
-            launch(onChange);
+            startControlThread(onChange);
         }
     }
 
@@ -139,9 +139,9 @@ final class LeaderOnlyComponent {
         }
     }
 
-    private void launch(Runnable onChange) {
+    private void startControlThread(Runnable onChange) {
         CompletableFuture<Void> launched = new CompletableFuture<>();
-        // runs on the thread that completes the future
+        // runUntilStop runs on the new thread below, which completes the future.
         stopped = launched.thenCompose(nothing -> runUntilStop(onChange));
         var unused = stopped.whenComplete((nothing, thrown) -> onChange.run());
         new Thread(() -> launched.complete(null), "regente-component-" + name).start();
@@ -185,7 +185,7 @@ final class LeaderOnlyComponent {
             onChange.run();
             long began = System.nanoTime();
             while (!awaitStopRequest(POLL) && source.get() == bean && !detectFatalError()) {
-                // some beans say that they run only a moment after their start
+                // Allow one second, because some beans report isRunning() only shortly after their start.
                 recordEnded(hasElapsed(Duration.ofSeconds(1), began) && !bean.isRunning());
             }
         } catch (Throwable e) {
@@ -207,7 +207,7 @@ final class LeaderOnlyComponent {
         } finally {
             synchronized (this) {
                 starter = null;
-                // an interrupt was meant for the start, not for the stop
+                // Clear the interrupt flag: an interrupt was meant to abort the start, and must not affect the stop.
                 Thread.interrupted();
             }
         }
@@ -255,7 +255,7 @@ final class LeaderOnlyComponent {
         try {
             return stopRequest.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
-            // only a stop request ends this thread: a bean may have left its own interrupt behind
+            // Only a stop request ends this thread. The interrupt may have come from the bean's own code.
             return !shouldRun();
         }
     }

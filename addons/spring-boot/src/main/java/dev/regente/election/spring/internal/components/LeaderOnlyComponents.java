@@ -56,7 +56,9 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     /** The leadership in which all components that can start have started, or null. */
     private volatile @Nullable Lead startedIn;
 
-    /** Whether this node has stepped down for a failed start, and no leadership has started all components since. */
+    /**
+     * Whether this node has stepped down because a component failed to start, and has not started all components since.
+     */
     private boolean hasSteppedDown;
 
     public LeaderOnlyComponents(
@@ -76,7 +78,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
         changes.release();
     }
 
-    /** Returns why this process should be restarted: a component does not stop. */
+    /** Returns a message if a component has failed to stop in time, in which case this process should be restarted. */
     public Optional<String> whyStuck() {
         return Optional.ofNullable(stuck);
     }
@@ -88,7 +90,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     /** Returns the components that have finished or were stopped by others, although this node leads. */
-    public List<String> ended() {
+    public List<String> findEndedComponents() {
         return finder.components().stream()
                 .filter(LeaderOnlyComponent::hasEnded)
                 .map(LeaderOnlyComponent::name)
@@ -97,7 +99,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
 
     /**
      * Returns whether this node may lead. A leader whose component does not stop keeps its leadership, so that no other
-     * node starts the same component. It is not elected again, though.
+     * node starts the same component. Such a node is not elected again, though.
      */
     public Eligibility eligibility() {
         Lead lead = startedIn;
@@ -117,7 +119,7 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
             LeaderElection election = elections.getObject();
             group.markUsed();
             Thread watcher = new Thread(() -> watch(election), "regente-components");
-            // keeps a follower's JVM alive, as the threads of its listeners would
+            // A non-daemon thread keeps a follower's JVM alive, as the listeners' threads would if they were running.
             watcher.setDaemon(false);
             thread = watcher;
             watcher.start();
@@ -202,8 +204,8 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
     }
 
     /**
-     * Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have
-     * stopped.
+     * Stops the components, and blocks until all of them have stopped. While the leadership lasts they are stopped one
+     * by one in reverse order; once it has ended, all at once.
      */
     private void stopAll(@Nullable Lead lead) throws InterruptedException {
         long began = System.nanoTime();

@@ -41,12 +41,13 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
         this.container = container;
     }
 
-    /** Returns the containers of a bean, or none if it is no registry of listeners. */
-    static List<ListenerContainer> allIn(Object registry) {
-        Collection<?> ids = call(registry, "getListenerContainerIds") instanceof Collection<?> all ? all : List.of();
+    /** Returns the containers of a listener registry, or an empty list if the bean is not such a registry. */
+    static List<ListenerContainer> findAllIn(Object registry) {
+        Collection<?> ids =
+                invokeIfPresent(registry, "getListenerContainerIds") instanceof Collection<?> all ? all : List.of();
         return ids.stream()
-                .map(id ->
-                        new ListenerContainer((String) id, (SmartLifecycle) call(registry, "getListenerContainer", id)))
+                .map(id -> new ListenerContainer(
+                        (String) id, (SmartLifecycle) invokeIfPresent(registry, "getListenerContainer", id)))
                 .toList();
     }
 
@@ -73,16 +74,19 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
     /**
      * Returns whether this container must run together with the given one, because it reads one of that listener's
      * Kafka retry or dead-letter topics. A container that the application has switched off with
-     * {@code autoStartDltHandler} does not.
+     * {@code autoStartDltHandler} is excluded.
      */
-    boolean runsWith(ListenerContainer main) {
-        return main.id.equals(call(container, "getMainListenerId"))
+    boolean mustRunWith(ListenerContainer main) {
+        return main.id.equals(invokeIfPresent(container, "getMainListenerId"))
                 && (container.isAutoStartup() || !main.container.isAutoStartup());
     }
 
-    /** Keeps the registry from starting the container, and lets its stop end with the message that is being handled. */
-    void takeOver() {
-        call(container, "setAutoStartup", false);
+    /**
+     * Keeps the registry from starting the container. Also configures the container so that a stop waits for the
+     * current message, and handles no further ones.
+     */
+    void prepareForLeaderControl() {
+        invokeIfPresent(container, "setAutoStartup", false);
         if (container.isAutoStartup()) {
             throw new SettingException(
                     "the listener container '" + id + "' would start on every node",
@@ -90,9 +94,9 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
         }
         // By default RabbitMQ's container requeues the message and reports its stop after 5 s. It adds this timeout to
         // the current time, so the value must not overflow.
-        call(container, "setShutdownTimeout", Long.MAX_VALUE / 2);
+        invokeIfPresent(container, "setShutdownTimeout", Long.MAX_VALUE / 2);
         // Kafka's container would first handle the rest of its last poll, which has up to 500 records.
-        call(call(container, "getContainerProperties"), "setStopImmediate", true);
+        invokeIfPresent(invokeIfPresent(container, "getContainerProperties"), "setStopImmediate", true);
         MessageRequeuing.configure(id, container);
     }
 
@@ -100,11 +104,12 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
     public void onApplicationEvent(ApplicationEvent event) {
         String type = event.getClass().getSimpleName();
         if (type.equals("ListenerContainerConsumerFailedEvent")) {
-            if (event.getSource() == container && Boolean.TRUE.equals(call(event, "isFatal"))) {
-                fatalError.set(String.valueOf(call(event, "getReason")));
+            if (event.getSource() == container && Boolean.TRUE.equals(invokeIfPresent(event, "isFatal"))) {
+                fatalError.set(String.valueOf(invokeIfPresent(event, "getReason")));
             }
-        } else if (type.equals("ConsumerStoppedEvent") && call(event, "getContainer", Object.class) == container) {
-            String reason = String.valueOf(call(event, "getReason"));
+        } else if (type.equals("ConsumerStoppedEvent")
+                && invokeIfPresent(event, "getContainer", Object.class) == container) {
+            String reason = String.valueOf(invokeIfPresent(event, "getReason"));
             if (FATAL_REASONS.contains(reason)) {
                 fatalError.set(reason);
             }
@@ -119,16 +124,20 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
     String pollFatalError() {
         String reported = fatalError.get();
         if (container.isRunning()) {
-            // the application has started the container again, and may later stop it on purpose
+            // The application has restarted the container. Clear the error, so that a later deliberate stop is not
+            // taken for a failure.
             fatalError.compareAndSet(reported, null);
             return null;
         }
         return reported;
     }
 
-    /** Whether an error has stopped the container. Only Kafka's containers tell that from a stop by the application. */
+    /**
+     * Returns whether an error has stopped the container. Only Kafka's containers can distinguish this from a stop by
+     * the application.
+     */
     boolean hasStoppedAbnormally() {
-        return !container.isRunning() && Boolean.FALSE.equals(call(container, "isInExpectedState"));
+        return !container.isRunning() && Boolean.FALSE.equals(invokeIfPresent(container, "isInExpectedState"));
     }
 
     @Override
@@ -145,11 +154,11 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
     @Override
     public void stop(Runnable onEnd) {
         // JMS's container never calls back if it is stopped before its first consumer runs
-        if (!container.isRunning() || call(container, "getScheduledConsumerCount") != null) {
+        if (!container.isRunning() || invokeIfPresent(container, "getScheduledConsumerCount") != null) {
             container.stop();
-            whenIdle(onEnd);
+            runWhenIdle(onEnd);
         } else {
-            container.stop(() -> whenIdle(onEnd));
+            container.stop(() -> runWhenIdle(onEnd));
             // RabbitMQ's direct container does not call back in that case either, and only its field "started" reveals
             // it.
             boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
@@ -162,9 +171,9 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
         }
     }
 
-    private void whenIdle(Runnable action) {
+    private void runWhenIdle(Runnable action) {
         if (hasActiveConsumers()) {
-            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS).execute(() -> whenIdle(action));
+            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS).execute(() -> runWhenIdle(action));
         } else {
             action.run();
         }
@@ -176,8 +185,8 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
     }
 
     private boolean hasActiveConsumers() {
-        return (call(container, "getActiveConsumerCount") instanceof Integer count && count > 0)
-                || Boolean.TRUE.equals(call(container, "isChildRunning"));
+        return (invokeIfPresent(container, "getActiveConsumerCount") instanceof Integer count && count > 0)
+                || Boolean.TRUE.equals(invokeIfPresent(container, "isChildRunning"));
     }
 
     @Override
@@ -189,7 +198,7 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
      * Calls a method by reflection; the name must not be overloaded. Returns null if the target is null or has no such
      * method.
      */
-    static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
+    static @Nullable Object invokeIfPresent(@Nullable Object target, String name, Object... arguments) {
         Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null);
         if (method == null) {
             return null;

@@ -1,6 +1,6 @@
 package dev.regente.election.spring.internal.components;
 
-import static dev.regente.election.spring.internal.components.ListenerContainer.call;
+import static dev.regente.election.spring.internal.components.ListenerContainer.invokeIfPresent;
 
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.StaleTokenException;
@@ -35,7 +35,10 @@ final class MessageRequeuing {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     private static final int MAX_CAUSES = 20;
     private static final long POLL_MILLIS = 100;
-    /** A container stops well within this time after its instance has lost the leadership. */
+    /**
+     * The longest pause of a JMS consumer after a fencing refusal. Its container stops well within this time after the
+     * instance has lost the leadership.
+     */
     private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
 
     private static final String KAFKA = "org.springframework.kafka.listener.";
@@ -45,23 +48,26 @@ final class MessageRequeuing {
 
     /** Installs the requeuing in a container of RabbitMQ, Kafka or JMS. The container must not be running. */
     static void configure(String id, SmartLifecycle container) {
-        if (call(container, "getAdviceChain") != null) {
+        if (invokeIfPresent(container, "getAdviceChain") != null) {
             configureRabbit(container);
-        } else if (call(container, "getContainerProperties") != null) {
+        } else if (invokeIfPresent(container, "getContainerProperties") != null) {
             configureKafka(container);
-        } else if (call(container, "getSessionAcknowledgeMode") != null) {
+        } else if (invokeIfPresent(container, "getSessionAcknowledgeMode") != null) {
             configureJms(id, container);
         }
     }
 
-    private static boolean isRefusal(@Nullable Object failure) {
+    private static boolean isFencingRefusal(@Nullable Object failure) {
         return failure instanceof Throwable thrown
                 && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
                         .limit(MAX_CAUSES)
                         .anyMatch(cause -> cause instanceof NotLeaderException || cause instanceof StaleTokenException);
     }
 
-    /** Carries a refusal past the application's advice, which would retry and then reject or republish the message. */
+    /**
+     * Makes a RabbitMQ container requeue the message after a fencing refusal. The exception is hidden from the
+     * application's advice, which would retry and then reject or republish the message.
+     */
     private static void configureRabbit(SmartLifecycle container) {
         @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
         ThreadLocal<Throwable> refusal = new ThreadLocal<>();
@@ -69,7 +75,7 @@ final class MessageRequeuing {
             try {
                 return delivery.proceed();
             } catch (RuntimeException e) {
-                if (!isRefusal(e)) {
+                if (!isFencingRefusal(e)) {
                     throw e;
                 }
                 refusal.set(e);
@@ -80,7 +86,7 @@ final class MessageRequeuing {
             try {
                 Object result = delivery.proceed();
                 if (refusal.get() != null) {
-                    throw (Throwable) create(
+                    throw (Throwable) instantiate(
                             container,
                             "org.springframework.amqp.ImmediateRequeueAmqpException",
                             Throwable.class,
@@ -92,40 +98,41 @@ final class MessageRequeuing {
             }
         };
         List<Advice> chain = new ArrayList<>(List.of(outermost));
-        chain.addAll(List.of((Advice[]) call(container, "getAdviceChain")));
+        chain.addAll(List.of((Advice[]) invokeIfPresent(container, "getAdviceChain")));
         chain.add(innermost);
-        call(container, "setAdviceChain", (Object) chain.toArray(Advice[]::new));
-        // the registry has initialised the container, which has built its proxy from the former chain
-        call(container, "initializeProxy", new DirectFieldAccessor(container).getPropertyValue("delegate"));
+        invokeIfPresent(container, "setAdviceChain", (Object) chain.toArray(Advice[]::new));
+        // Rebuild the proxy, because the container has already built it from the previous advice chain.
+        invokeIfPresent(container, "initializeProxy", new DirectFieldAccessor(container).getPropertyValue("delegate"));
     }
 
     /**
-     * Gives refusals to an error handler that never gives up; the container then stops without committing the offset.
+     * Makes a Kafka container pass fencing refusals to an error handler that retries forever. The container then stops
+     * without committing the offset.
      */
     private static void configureKafka(SmartLifecycle container) {
-        Object applicationHandler = call(container, "getCommonErrorHandler");
-        Object properties = call(container, "getContainerProperties");
-        boolean isTransactional = call(properties, "getTransactionManager") != null
-                || call(properties, "getKafkaAwareTransactionManager") != null;
+        Object applicationHandler = invokeIfPresent(container, "getCommonErrorHandler");
+        Object properties = invokeIfPresent(container, "getContainerProperties");
+        boolean isTransactional = invokeIfPresent(properties, "getTransactionManager") != null
+                || invokeIfPresent(properties, "getKafkaAwareTransactionManager") != null;
         if (applicationHandler == null && isTransactional) {
             return; // an error handler would prevent the rollback of Kafka's transaction
         }
         Object usual = applicationHandler != null
                 ? applicationHandler
-                : BeanUtils.instantiateClass(load(container, KAFKA + "DefaultErrorHandler"));
-        Object retryForever = create(
+                : BeanUtils.instantiateClass(loadClass(container, KAFKA + "DefaultErrorHandler"));
+        Object retryForever = instantiate(
                 container,
                 KAFKA + "DefaultErrorHandler",
                 BackOff.class,
                 new FixedBackOff(POLL_MILLIS, FixedBackOff.UNLIMITED_ATTEMPTS));
         ProxyFactory handler =
-                new ProxyFactory(load(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
+                new ProxyFactory(loadClass(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
                     Object[] arguments = handling.getArguments();
                     Method method = handling.getMethod();
-                    Object target = arguments.length > 0 && isRefusal(arguments[0]) ? retryForever : usual;
+                    Object target = arguments.length > 0 && isFencingRefusal(arguments[0]) ? retryForever : usual;
                     return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
                 });
-        call(
+        invokeIfPresent(
                 container,
                 "setCommonErrorHandler",
                 handler.getProxy(container.getClass().getClassLoader()));
@@ -136,17 +143,17 @@ final class MessageRequeuing {
      * against the message.
      */
     private static void configureJms(String id, SmartLifecycle container) {
-        ErrorHandler applicationHandler = (ErrorHandler) call(container, "getErrorHandler");
-        boolean redelivers = Boolean.TRUE.equals(call(container, "isSessionTransacted"))
-                || call(container, "getTransactionManager") != null
-                || Objects.equals(call(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
-        call(container, "setErrorHandler", (ErrorHandler) failure -> {
-            if (isRefusal(failure) && redelivers) {
+        ErrorHandler applicationHandler = (ErrorHandler) invokeIfPresent(container, "getErrorHandler");
+        boolean redelivers = Boolean.TRUE.equals(invokeIfPresent(container, "isSessionTransacted"))
+                || invokeIfPresent(container, "getTransactionManager") != null
+                || Objects.equals(invokeIfPresent(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
+        invokeIfPresent(container, "setErrorHandler", (ErrorHandler) failure -> {
+            if (isFencingRefusal(failure) && redelivers) {
                 long began = System.nanoTime();
                 while (container.isRunning() && !LeaderOnlyComponent.hasElapsed(JMS_PAUSE, began)) {
                     LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
                 }
-            } else if (isRefusal(failure)) {
+            } else if (isFencingRefusal(failure)) {
                 LOG.error(
                         "the listener '{}' has lost a message: this instance is no longer the leader, so the"
                                 + " fence refused the handler, but the message was already acknowledged. Use a transacted"
@@ -161,12 +168,12 @@ final class MessageRequeuing {
         });
     }
 
-    private static Object create(Object container, String type, Class<?> parameter, Object argument) {
+    private static Object instantiate(Object container, String type, Class<?> parameter, Object argument) {
         return BeanUtils.instantiateClass(
-                ClassUtils.getConstructorIfAvailable(load(container, type), parameter), argument);
+                ClassUtils.getConstructorIfAvailable(loadClass(container, type), parameter), argument);
     }
 
-    private static Class<?> load(Object container, String type) {
+    private static Class<?> loadClass(Object container, String type) {
         return ClassUtils.resolveClassName(type, container.getClass().getClassLoader());
     }
 }

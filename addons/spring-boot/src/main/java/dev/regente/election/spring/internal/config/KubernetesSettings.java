@@ -9,7 +9,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Applies {@code regente.kubernetes=true} to the election and to the slots. Only this class uses the optional add-on.
+ * Creates the lease store and the store for scheduled runs when {@code regente.kubernetes=true}. This is the only class
+ * that uses the optional Kubernetes add-on.
  */
 public record KubernetesSettings(Environment environment) {
 
@@ -22,17 +23,20 @@ public record KubernetesSettings(Environment environment) {
         }
     }
 
-    public LeaseStore leases(@Nullable String reachableAt) {
-        KubernetesLeases leases = open().startingDuringOutages();
+    public LeaseStore createLeaseStore(@Nullable String reachableAt) {
+        KubernetesLeases leases = createLeases().startingDuringOutages();
         return reachableAt == null || reachableAt.isBlank() ? leases : leases.reachableAt(reachableAt);
     }
 
-    public SlotStore slots() {
-        return open().slots(new NodeSettings(environment).cluster());
+    public SlotStore createSlotStore() {
+        return createLeases().slots(new NodeSettings(environment).cluster());
     }
 
-    /** A test may set {@code KUBECONFIG} as a property, which hides the variable. */
-    private KubernetesLeases open() {
+    /**
+     * Creates the Kubernetes store. A test may set {@code KUBECONFIG} as a Spring property, which overrides the
+     * environment variable.
+     */
+    private KubernetesLeases createLeases() {
         String kubeconfig = environment.getProperty("KUBECONFIG");
         try {
             return kubeconfig == null || kubeconfig.equals(System.getenv("KUBECONFIG"))

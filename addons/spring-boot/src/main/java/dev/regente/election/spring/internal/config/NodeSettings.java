@@ -29,34 +29,38 @@ public record NodeSettings(Environment environment) {
      * @param bound the value as Spring Boot has bound it
      */
     @Nullable
-    public Path path(String property, @Nullable Path bound) {
+    public Path resolvePath(String property, @Nullable Path bound) {
         String text = environment.getProperty(property);
         return text == null || text.isEmpty() || text.matches("[a-z]{2,}:.*") ? bound : Path.of(text);
     }
 
-    /** Whether the application's database confirms leaders. */
+    /** Returns whether the application's database confirms leaders. */
     public boolean usesDatabase() {
         return read("regente.database", Boolean.class).orElse(false);
     }
 
-    /** Whether Kubernetes Leases confirm leaders. */
+    /** Returns whether Kubernetes Leases confirm leaders. */
     public boolean usesKubernetes() {
         return read("regente.kubernetes", Boolean.class).orElse(false);
     }
 
-    /** Whether a lease store confirms leaders, and not a majority of peers. */
+    /** Returns whether a lease store confirms leaders, and not a majority of peers. */
     public boolean usesLeaseStore() {
         return usesDatabase() || usesKubernetes();
     }
 
-    /** Whether the application asks for an election. A profile can switch it off with an empty value. */
+    /**
+     * Returns whether the application asks for an election. A profile can switch the election off with an empty value.
+     */
     public boolean hasElection() {
         return usesLeaseStore() || !peers().isBlank();
     }
 
-    /** Returns the peers as one text; empty if there are none. In YAML they may also be a list. */
+    /**
+     * Returns the peers as a comma-separated string, which is empty if there are none. In YAML they may also be a list.
+     */
     public String peers() {
-        return String.join(",", list("regente.peers"));
+        return String.join(",", readList("regente.peers"));
     }
 
     /** Returns how long a stop of the application waits for running {@link LeaderOnly} methods. */
@@ -64,19 +68,19 @@ public record NodeSettings(Environment environment) {
         return read("regente.stop-timeout", Duration.class).orElse(DurationStyle.detectAndParse(DEFAULT_STOP_TIMEOUT));
     }
 
-    /** Returns the directory for the slots of jobs, or null. */
+    /** Returns the directory in which scheduled runs (slots) are recorded, or null if it is not set. */
     @Nullable
     public Path slots() {
-        return path("regente.slots", read("regente.slots", Path.class).orElse(null));
+        return resolvePath("regente.slots", read("regente.slots", Path.class).orElse(null));
     }
 
-    /** Reads a property as Spring Boot does, which names the property in its message if the value is wrong. */
+    /** Reads a property with Spring Boot's binder, whose error message names the property if the value is invalid. */
     public <T> Optional<T> read(String property, Class<T> type) {
         return Optional.ofNullable(Binder.get(environment).bind(property, type).orElse(null));
     }
 
     /** Reads a list, which may also be given as one text with commas; empty if it is not set. */
-    public List<String> list(String property) {
+    public List<String> readList(String property) {
         return Binder.get(environment)
                 .bind(property, Bindable.listOf(String.class))
                 .orElse(List.of());
@@ -107,8 +111,8 @@ public record NodeSettings(Environment environment) {
      * it, which may be on the class path.
      */
     @Nullable
-    public Path file(String property, @Nullable Path bound) {
-        Path path = path(property, bound);
+    public Path resolveFile(String property, @Nullable Path bound) {
+        Path path = resolvePath(property, bound);
         return path != null && !Files.exists(path) ? bound : path;
     }
 

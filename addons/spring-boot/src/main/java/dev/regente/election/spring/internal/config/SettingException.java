@@ -16,14 +16,14 @@ public final class SettingException extends IllegalStateException {
         this.remedy = remedy;
     }
 
-    /** Returns the exception for leader-only work in an application that has no election. */
+    /** Creates the exception for leader-only work in an application that has no election. */
     public static SettingException noElection(String work) {
         return new SettingException(
                 "the application has " + work + ", but no election",
                 "set regente.database=true or regente.peers, or give a LeaderElection bean, such as a FakeElection in tests");
     }
 
-    /** Returns the exception for a job whose {@code exactlyOnce} guarantee cannot be given. */
+    /** Creates the exception for a job whose {@code exactlyOnce} guarantee cannot be given. */
     public static SettingException exactlyOnceImpossible(String job, String reason, String remedy) {
         return new SettingException(
                 "@LeaderOnly(exactlyOnce = true) cannot be guaranteed for " + job + ": " + reason, remedy);
@@ -33,7 +33,7 @@ public final class SettingException extends IllegalStateException {
         return problem;
     }
 
-    /** Returns what to do. */
+    /** Returns what the user should do to fix the problem. */
     String remedy() {
         return remedy;
     }

@@ -34,7 +34,7 @@ public final class StartFailureAnalyzer implements FailureAnalyzer {
         return null;
     }
 
-    /** Whether the port or the data directory is taken. */
+    /** Returns whether startup failed because the port or the data directory is already in use. */
     private static boolean isInUse(ElectionStartException start) {
         return start.isTemporary()
                 && (hasCause(start, BindException.class)

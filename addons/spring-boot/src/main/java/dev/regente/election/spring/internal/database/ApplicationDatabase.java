@@ -73,9 +73,9 @@ public final class ApplicationDatabase implements AutoCloseable {
 
     /**
      * Returns the connections for one purpose, such as elections or jobs. Each purpose has a pool of its own, so that a
-     * slow statement of one never delays another.
+     * slow statement for one purpose never delays another purpose.
      */
-    DedicatedConnections connections(String purpose, int maxSize, DedicatedConnections.Check check) {
+    DedicatedConnections getOrCreateConnections(String purpose, int maxSize, DedicatedConnections.Check check) {
         return connections.computeIfAbsent(
                 purpose,
                 any -> new DedicatedConnections(

@@ -37,13 +37,13 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
     }
 
     /**
-     * Returns the lease store. It has three connections: one for the application's election, one for job groups, and a
+     * Creates the lease store. It has three connections: one for the application's election, one for job groups, and a
      * spare for when one of them hangs.
      */
-    public JdbcRegister leaseStore(ElectionProperties properties) {
-        DedicatedConnections connections = database.connections("elections", 3, (dedicated, random) -> {
+    public JdbcRegister createLeaseStore(ElectionProperties properties) {
+        DedicatedConnections connections = database.getOrCreateConnections("elections", 3, (dedicated, random) -> {
             LeaseStore.Session session =
-                    leaseStore(dedicated.dataSource(), properties).open(CHECK_KEY);
+                    createLeaseStore(dedicated.dataSource(), properties).open(CHECK_KEY);
             Candidate row = new Candidate((int) (random % Integer.MAX_VALUE) + 1, random, null, 0, "-", "-");
             Candidate renewed = new Candidate(row.number(), random, null, 1, "-", "-");
             try {
@@ -53,13 +53,13 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
                 session.leave(renewed);
             }
         });
-        return leaseStore(connections.dataSource(), properties);
+        return createLeaseStore(connections.dataSource(), properties);
     }
 
-    private JdbcRegister leaseStore(DataSource connections, ElectionProperties properties) {
+    private JdbcRegister createLeaseStore(DataSource connections, ElectionProperties properties) {
         JdbcRegister leaseStore = JdbcRegister.of(connections);
         leaseStore = schema().map(leaseStore::inSchema).orElse(leaseStore);
-        for (String schema : applicationSchemas()) {
+        for (String schema : readApplicationSchemas()) {
             leaseStore = leaseStore.orInSchema(schema);
         }
         leaseStore = createsTables() ? leaseStore : leaseStore.neverCreateTables();
@@ -68,49 +68,49 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
         return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
     }
 
-    /** Returns the store of slots, whose statements belong to no transaction of the application. */
-    public JdbcSlots slots() {
-        DedicatedConnections connections = database.connections("jobs", 3, (dedicated, random) -> {
-            JdbcSlots slots = slots(dedicated.dataSource());
+    /** Creates the store for scheduled runs (slots). Its statements run outside the application's transactions. */
+    public JdbcSlots createSlotStore() {
+        DedicatedConnections connections = database.getOrCreateConnections("jobs", 3, (dedicated, random) -> {
+            JdbcSlots slots = createSlotStore(dedicated.dataSource());
             Slot row = new Slot(Instant.EPOCH, random, false);
             return slots.replace(CHECK_KEY, slots.read(CHECK_KEY).orElse(null), row)
                     && dedicated.callOnDedicated(
                             () -> slots.replace(CHECK_KEY, row, new Slot(Instant.EPOCH, random, true)));
         });
-        return slots(connections.dataSource());
+        return createSlotStore(connections.dataSource());
     }
 
-    private JdbcSlots slots(DataSource connections) {
+    private JdbcSlots createSlotStore(DataSource connections) {
         JdbcSlots slots = SlotStore.inDatabase(connections);
         slots = schema().map(slots::inSchema).orElse(slots);
-        for (String schema : applicationSchemas()) {
+        for (String schema : readApplicationSchemas()) {
             slots = slots.orInSchema(schema);
         }
         slots = createsTables() ? slots : slots.neverCreateTables();
         return settings.usesDatabase() ? slots.inCluster(settings.cluster()) : slots;
     }
 
-    public JdbcGuard guard(String resource) {
+    public JdbcGuard createGuard(String resource) {
         JdbcGuard guard = schema().map(JdbcGuard.of(resource)::inSchema).orElse(JdbcGuard.of(resource));
         return createsTables() ? guard : guard.neverCreateTables();
     }
 
     /**
-     * Returns the connection on which a new token is first stored (<em>sealed</em>). The caller is in a transaction,
-     * and so already holds a connection of the application's pool.
+     * Returns the connection on which a new fencing token is registered before its first use. A separate connection is
+     * needed because the caller is in a transaction, and so already holds a connection of the application's pool.
      */
-    public DedicatedConnections sealConnections() {
-        return database.connections("fences", 1, (dedicated, random) -> {
-            JdbcGuard guard = guard(CHECK_KEY);
+    public DedicatedConnections tokenRegistrationConnections() {
+        return database.getOrCreateConnections("fences", 1, (dedicated, random) -> {
+            JdbcGuard guard = createGuard(CHECK_KEY);
             guard.prepare(dedicated.dataSource());
-            // a token can only grow
-            long token = highest(guard, dedicated.dataSource()) + 1 + random % Integer.MAX_VALUE;
+            // The test token must exceed the stored one, because the guard accepts only larger tokens.
+            long token = readHighestToken(guard, dedicated.dataSource()) + 1 + random % Integer.MAX_VALUE;
             guard.seal(dedicated.dataSource(), token, fenceTimeout());
-            return dedicated.callOnDedicated(() -> highest(guard, dedicated.dataSource()) == token);
+            return dedicated.callOnDedicated(() -> readHighestToken(guard, dedicated.dataSource()) == token);
         });
     }
 
-    private static long highest(JdbcGuard guard, DataSource connections) throws SQLException {
+    private static long readHighestToken(JdbcGuard guard, DataSource connections) throws SQLException {
         try (Connection connection = connections.getConnection()) {
             return guard.highest(connection);
         }
@@ -129,12 +129,12 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
     }
 
     /**
-     * Returns the schemas that the application names. Of a list only the first counts, because Flyway migrates that
-     * one.
+     * Returns the schemas that the application names. If a property lists several schemas, only the first counts,
+     * because Flyway creates tables in that schema.
      */
-    private List<String> applicationSchemas() {
+    private List<String> readApplicationSchemas() {
         Stream<String> migrated = APPLICATION_SCHEMAS.stream()
-                .flatMap(property -> settings.list(property).stream().limit(1));
+                .flatMap(property -> settings.readList(property).stream().limit(1));
         return Stream.concat(migrated, Stream.of(settings.environment().getProperty(HIBERNATE_SCHEMA, "")))
                 .filter(name -> !name.isBlank())
                 .distinct()

@@ -29,7 +29,10 @@ public final class DedicatedConnections implements AutoCloseable {
 
     private static final QueuedLog LOG = QueuedLog.of(DedicatedConnections.class);
     private static final long RETRY_SECONDS = 10;
-    /** The check is repeated, because another instance may overwrite the random value. */
+    /**
+     * How often the check is attempted. One attempt is not enough, because another instance may overwrite the random
+     * value.
+     */
     private static final int ATTEMPTS = 3;
 
     private final DataSource application;
@@ -52,14 +55,15 @@ public final class DedicatedConnections implements AutoCloseable {
     @FunctionalInterface
     public interface Check {
         /**
-         * Writes the value through {@link #dataSource}, and returns whether it is found in {@link #callOnDedicated}.
+         * Writes {@code random} through {@link #dataSource}, and returns whether a read inside {@link #callOnDedicated}
+         * finds that value.
          */
         boolean passes(DedicatedConnections connections, long random) throws Exception;
     }
 
     /**
-     * Prepares up to {@code maxSize} connections, which are opened at their first use. With 0, the application's pool
-     * is used.
+     * Prepares up to {@code maxSize} connections, which are opened at their first use. If {@code maxSize} is 0, the
+     * application's pool is used instead.
      */
     public DedicatedConnections(DataSource application, String purpose, int maxSize, Check check) {
         this.application = application;
@@ -81,8 +85,8 @@ public final class DedicatedConnections implements AutoCloseable {
     }
 
     /**
-     * Opens and checks the dedicated connections, unless that has been tried before. Returns whether this call tried
-     * it.
+     * Opens and checks the dedicated connections, unless that has been tried before. Returns true if this call made the
+     * attempt.
      */
     public boolean openOnce() {
         boolean begins = maxSize > 0 && !hasBegun.getAndSet(true);
@@ -129,10 +133,10 @@ public final class DedicatedConnections implements AutoCloseable {
         try {
             closeCopy();
             copy = HAS_HIKARI && !isClosed
-                    ? TenantFreeConnector.call(() -> HikariCopy.of(application, purpose, maxSize))
+                    ? TenantFreeConnector.openOnNewThread(() -> HikariCopy.of(application, purpose, maxSize))
                     : null;
             if (copy == null) {
-                warn("only the settings of a HikariCP pool can be copied, and this DataSource is of another type");
+                warnOnce("only the settings of a HikariCP pool can be copied, and this DataSource is of another type");
                 return;
             }
             for (int i = 0; i < ATTEMPTS && checked.get() == null; i++) {
@@ -154,12 +158,12 @@ public final class DedicatedConnections implements AutoCloseable {
     }
 
     private void retryLater(@Nullable String reason) {
-        warn(reason + ". Regente tries again every " + RETRY_SECONDS + " s");
-        CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS, TenantFreeConnector::start)
+        warnOnce(reason + ". Regente tries again every " + RETRY_SECONDS + " s");
+        CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS, TenantFreeConnector::startThread)
                 .execute(this::open);
     }
 
-    private void warn(String reason) {
+    private void warnOnce(String reason) {
         if (!hasWarned && !isClosed) {
             LOG.warn(
                     "{} use the application's DataSource, so they stall whenever its pool is exhausted."

@@ -25,7 +25,7 @@ public sealed class HikariCopy extends HikariDataSource {
             ClassUtils.isPresent("com.zaxxer.hikari.util.Credentials", HikariCopy.class.getClassLoader());
 
     final HikariDataSource original;
-    /** The user of the open connections. */
+    /** The database user under which the open connections were made. */
     private volatile @Nullable String user;
 
     private HikariCopy(HikariDataSource original, String purpose, int maxSize) {
@@ -85,8 +85,8 @@ public sealed class HikariCopy extends HikariDataSource {
     }
 
     /**
-     * Asks a real connection, because the level may come from the pool, the URL or the server. SQLite is exempt,
-     * because it has no other level.
+     * Returns whether connections use serializable isolation. It asks a real connection, because the level may come
+     * from the pool, the URL or the server. For SQLite it returns false, because SQLite has no other level.
      */
     private boolean isSerializable() throws SQLException {
         try (Connection connection = getConnection()) {
@@ -101,7 +101,7 @@ public sealed class HikariCopy extends HikariDataSource {
         return pool.getHikariPoolMXBean().getActiveConnections() >= pool.getMaximumPoolSize();
     }
 
-    /** Returns a connection. Once the first one exists, waits for at most a second. */
+    /** Borrows a connection from this pool. Once the pool has started, the call waits for at most one second. */
     public Connection borrow() throws SQLException {
         if (original.isClosed() || isClosed()) {
             throw new SQLException("the application's connection pool was closed or replaced");
@@ -111,7 +111,8 @@ public sealed class HikariCopy extends HikariDataSource {
         }
         String current = original.getUsername();
         if (!Objects.equals(current, user)) {
-            // the former user may lose its rights at any moment
+            // The credentials have rotated. Replace the old user's connections, which may lose their rights at any
+            // moment.
             user = current;
             pool.softEvictConnections();
         }
@@ -134,8 +135,8 @@ public sealed class HikariCopy extends HikariDataSource {
     }
 
     /**
-     * For HikariCP 6 and later. Earlier versions lack the type {@link Credentials}, and fail when their debug log lists
-     * these methods.
+     * The variant for HikariCP 6 and later. It is a separate class because earlier versions lack the type {@link
+     * Credentials}, and would fail when they inspect the getters for their debug log.
      */
     private static final class WithCredentials extends HikariCopy {
         private WithCredentials(HikariDataSource original, String purpose, int maxSize) {

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Opens connections on a new thread that has no thread-local state. A {@code DataSource} may route by the tenant of the
- * calling thread, and a job may have left a tenant there.
+ * calling thread, and a job may have left a tenant set on that thread.
  */
 public final class TenantFreeConnector {
     private TenantFreeConnector() {}
 
     static Connection connect(DataSource database) throws SQLException {
-        return call(() -> {
+        return openOnNewThread(() -> {
             Connection connection = database.getConnection();
             try {
                 connection.getMetaData(); // a lazy proxy chooses its database only now
@@ -32,9 +32,9 @@ public final class TenantFreeConnector {
      * Opens a resource on a new thread, and waits for it. If the caller is interrupted first, the resource is closed
      * again.
      */
-    public static <T extends @Nullable AutoCloseable> T call(Callable<T> opening) throws SQLException {
+    public static <T extends @Nullable AutoCloseable> T openOnNewThread(Callable<T> opening) throws SQLException {
         CompletableFuture<T> result = new CompletableFuture<>();
-        start(() -> {
+        startThread(() -> {
             try {
                 T resource = opening.call();
                 if (!result.complete(resource) && resource != null) {
@@ -63,7 +63,7 @@ public final class TenantFreeConnector {
         }
     }
 
-    static void start(Runnable work) {
+    static void startThread(Runnable work) {
         Thread thread = new Thread(null, work, "regente-connect", 0, false);
         thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         thread.setDaemon(true);

@@ -36,7 +36,7 @@ public final class FenceWaits {
         }
     }
 
-    public Optional<String> whyBlocked() {
+    public Optional<String> describeLongWaits() {
         long now = System.nanoTime();
         List<String> names = waitingSince.entrySet().stream()
                 .filter(it -> now - it.getValue() > LONG_WAIT_NANOS)

@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionSynchronizationUtils;
 /**
  * Checks the fencing token for one call of the {@link TransactionFence} in one transaction. The check runs when the
  * transaction begins to commit, or at once if the commit is already under way. After a refusal nothing of the
- * transaction is committed, even if the application catches the exception. Used by one thread.
+ * transaction is committed, even if the application catches the exception. An instance is used by only one thread.
  */
 final class FencedTransaction implements TransactionSynchronization {
     private final ConnectionHolder holder;
@@ -37,7 +37,7 @@ final class FencedTransaction implements TransactionSynchronization {
     @FunctionalInterface
     interface Check {
         /**
-         * Returns the action that restores the connection after the transaction.
+         * Runs the check, and returns the action that restores the connection after the transaction.
          *
          * @param isDuringCommit whether the fence was called when the commit was already under way
          */
@@ -63,15 +63,15 @@ final class FencedTransaction implements TransactionSynchronization {
     }
 
     /** Stores the token so that older leaders are shut out, and arranges for it to be checked again at the commit. */
-    void fence(Runnable seal, Check atCommit) {
+    void fence(Runnable registerToken, Check atCommit) {
         check = atCommit;
         try {
-            seal.run();
+            registerToken.run();
             if (commitStep != null) {
                 endIdleLimit = check.run(true);
             }
         } catch (RuntimeException e) {
-            // after any other failure of the seal, the check at the commit still decides
+            // If registering the token failed for any other reason, the check at the commit still decides.
             if (commitStep != null || e instanceof StaleTokenException || e instanceof NotLeaderException) {
                 refuse(e);
             }
@@ -147,14 +147,14 @@ final class FencedTransaction implements TransactionSynchronization {
                 connection.rollback();
             }
         } catch (SQLException e) {
-            // a broken connection commits nothing
+            // Ignored: a broken connection cannot commit anything either.
         }
     }
 
     /**
      * Returns the name of the callback in which the current transaction's commit is running, or null if the commit has
-     * not begun. Once it has, Spring does not call {@link #beforeCommit} of a newly registered callback, so the token
-     * would never be checked.
+     * not begun. Once the commit has begun, Spring does not call {@link #beforeCommit} of a newly registered callback,
+     * so the token would never be checked.
      *
      * <p>This walks the stack, because nothing else is as safe. Spring has no query for the stage of a commit. Its
      * {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code beforeCommit}

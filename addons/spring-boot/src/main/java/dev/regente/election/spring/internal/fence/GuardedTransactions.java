@@ -35,9 +35,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * The {@link TransactionFence} of the starter, which uses a {@link JdbcGuard}. The first use of a token <em>seals</em>
- * the resource: it stores the token on a separate connection, which shuts out older leaders. Each transaction then
- * checks its token at its commit.
+ * The {@link TransactionFence} of the starter, which uses a {@link JdbcGuard}. The first use of a fencing token
+ * registers it: the token is stored in the resource's row on a separate connection, so that older leaders can no longer
+ * commit. Each transaction then checks its token at its commit.
  */
 public final class GuardedTransactions implements TransactionFence, SmartInitializingSingleton {
     private static final int MYSQL_READ_ONLY_SERVER = 1290;
@@ -51,14 +51,14 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
     private final DataSource database;
     private final JdbcTemplate jdbc;
     /**
-     * The dedicated connection for seals. Null if the {@code DataSource} may route by tenant; a seal then borrows a
-     * second connection from it.
+     * The dedicated connection for registering tokens. It is null if the {@code DataSource} may route by tenant; a
+     * second connection is then borrowed from that {@code DataSource}.
      */
     private final @Nullable DedicatedConnections dedicated;
-    /** Where seals get their connections. */
-    private final DataSource sealing;
-    /** The last sealed token, by URL, user and resource. */
-    private final Map<List<String>, Long> sealed = new ConcurrentHashMap<>();
+    /** The source of the connections on which tokens are registered. */
+    private final DataSource registrationSource;
+    /** The last registered token, by URL, user and resource. */
+    private final Map<List<String>, Long> registeredTokens = new ConcurrentHashMap<>();
 
     public GuardedTransactions(
             DataSource bean,
@@ -73,13 +73,15 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
         limit = settings.fenceTimeout();
         database = bean instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : bean;
         jdbc = new JdbcTemplate(database);
-        dedicated = DedicatedConnections.HAS_HIKARI && HikariCopy.isPool(database) ? settings.sealConnections() : null;
-        sealing = dedicated == null ? database : dedicated.dataSource();
+        dedicated = DedicatedConnections.HAS_HIKARI && HikariCopy.isPool(database)
+                ? settings.tokenRegistrationConnections()
+                : null;
+        registrationSource = dedicated == null ? database : dedicated.dataSource();
     }
 
     /**
      * Opens the dedicated connection. Migrations have run by now, and the pool still has a free connection for the
-     * check, which it may lack at the first seal.
+     * check, which it may lack when the first token is registered.
      */
     @Override
     public void afterSingletonsInstantiated() {
@@ -96,7 +98,7 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
         if (current.isEmpty() && lead.isEmpty()) {
             NotLeaderException refusal =
                     new NotLeaderException("this instance is not the leader, so it may not write '" + resource + "'");
-            currentTransaction().ifPresent(holder -> FencedTransaction.register(holder, this::markRollbackOnly)
+            findCurrentTransaction().ifPresent(holder -> FencedTransaction.register(holder, this::markRollbackOnly)
                     .refuse(refusal));
             throw refusal;
         }
@@ -105,30 +107,32 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
 
     @Override
     public void atCommit(String resource, long token) {
-        ConnectionHolder holder = currentTransaction()
+        ConnectionHolder holder = findCurrentTransaction()
                 .orElseThrow(
                         () -> new IllegalStateException(
                                 "there is no transaction of the application's DataSource to fence for '" + resource
                                         + "': call this in a @Transactional method that another bean calls, or in a TransactionTemplate."
                                         + " After a commit, as in a @TransactionalEventListener, use the propagation REQUIRES_NEW"));
-        JdbcGuard guard = settings.guard(resource);
+        JdbcGuard guard = settings.createGuard(resource);
         Connection connection = holder.getConnection();
         FencedTransaction.register(holder, this::markRollbackOnly)
-                .fence(() -> translateExceptions(() -> seal(guard, resource, connection, token)), isDuringCommit -> {
-                    boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-                    // A call during the commit may itself come from a flush.
-                    if (!isDuringCommit && !isReadOnly) {
-                        flushEntities();
-                    }
-                    return trackLockWait(resource, () -> admit(guard, connection, token, isReadOnly));
-                });
+                .fence(
+                        () -> translateExceptions(() -> registerToken(guard, resource, connection, token)),
+                        isDuringCommit -> {
+                            boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+                            // A call during the commit may itself come from a flush.
+                            if (!isDuringCommit && !isReadOnly) {
+                                flushEntities();
+                            }
+                            return trackLockWait(resource, () -> checkToken(guard, connection, token, isReadOnly));
+                        });
     }
 
     /**
-     * Returns the connection of the current transaction; empty if there is none, or each of its statements commits by
-     * itself.
+     * Returns the connection of the current transaction, or empty if there is no transaction or its connection is in
+     * auto-commit mode.
      */
-    private Optional<ConnectionHolder> currentTransaction() {
+    private Optional<ConnectionHolder> findCurrentTransaction() {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()
                 || !(TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder)) {
@@ -139,42 +143,44 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
                 : Optional.of(holder);
     }
 
-    /** A step that may throw JDBC's exception. */
-    private interface Step<T> {
+    /** A call that may throw {@link SQLException}. */
+    private interface SqlCall<T> {
         T run() throws SQLException;
     }
 
-    private <T> T trackLockWait(String resource, Step<T> step) {
+    private <T> T trackLockWait(String resource, SqlCall<T> step) {
         return waits.track(resource, () -> translateExceptions(step));
     }
 
-    private <T> T translateExceptions(Step<T> step) {
+    private <T> T translateExceptions(SqlCall<T> step) {
         return jdbc.execute((Connection unused) -> step.run());
     }
 
-    /** Seals the resource on another connection, unless that has been done under this token. */
-    private long seal(JdbcGuard guard, String resource, Connection connection, long token) throws SQLException {
+    /** Stores the token for the resource on another connection, unless this token is already registered. */
+    private long registerToken(JdbcGuard guard, String resource, Connection connection, long token)
+            throws SQLException {
         List<String> row = Arrays.asList(
                 connection.getMetaData().getURL(), connection.getMetaData().getUserName(), resource);
-        if (sealed.getOrDefault(row, -1L) == token) {
+        if (registeredTokens.getOrDefault(row, -1L) == token) {
             return token;
         }
         return trackLockWait(resource, () -> {
-            if (!trySealWithTemporaryPool(guard, connection, token)) {
-                guard.prepare(sealing);
-                guard.seal(sealing, token, limit);
+            if (!tryRegisterWithTemporaryPool(guard, connection, token)) {
+                guard.prepare(registrationSource);
+                guard.seal(registrationSource, token, limit);
             }
-            return sealed.merge(row, token, Math::max);
+            return registeredTokens.merge(row, token, Math::max);
         });
     }
 
     /**
-     * Seals through a temporary pool if the application's pool is exhausted and the dedicated connection has not been
-     * checked yet. That happens when the fence is first created inside a transaction; the check would then wait for a
-     * second pooled connection. Instead, the caller's connection must see the seal. Returns false if the caller must
-     * seal in the usual way.
+     * Registers the token through a temporary pool if the application's pool is exhausted and the dedicated connection
+     * has not been checked yet. That happens when the fence is first created inside a transaction; the check would then
+     * wait for a second pooled connection. In place of that check, the caller's connection must see the new token.
+     * Returns false if the caller must register the token in the usual way.
      */
-    private boolean trySealWithTemporaryPool(JdbcGuard guard, Connection connection, long token) throws SQLException {
+    private boolean tryRegisterWithTemporaryPool(JdbcGuard guard, Connection connection, long token)
+            throws SQLException {
         if (dedicated == null || !dedicated.awaitsFirstCheck() || !HikariCopy.isExhausted(database)) {
             return false;
         }
@@ -189,15 +195,17 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
      * Checks the token, unless the database itself enforces that the transaction is read-only. Spring's flag is not
      * enough, because many drivers treat it as a hint.
      */
-    private Runnable admit(JdbcGuard guard, Connection connection, long token, boolean isReadOnly) throws SQLException {
-        // on PostgreSQL the refused lock would abort the transaction
+    private Runnable checkToken(JdbcGuard guard, Connection connection, long token, boolean isReadOnly)
+            throws SQLException {
+        // On PostgreSQL, ask first: trying to lock a row in a read-only transaction would abort the transaction.
         if (isReadOnly
                 && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
                 && "on".equals(jdbc.queryForObject("SHOW transaction_read_only", String.class))) {
             return () -> {};
         }
         try {
-            return guard.admitAtCommit(sealing, DataSourceUtils.getTargetConnection(connection), token, limit);
+            return guard.admitAtCommit(
+                    registrationSource, DataSourceUtils.getTargetConnection(connection), token, limit);
         } catch (SQLException e) {
             if (isReadOnly && refusesWrites(connection, e)) {
                 return () -> {};

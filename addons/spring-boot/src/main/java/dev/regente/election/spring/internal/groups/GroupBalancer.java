@@ -25,10 +25,12 @@ import org.jspecify.annotations.Nullable;
  * Spreads job groups over the instances. The <em>load</em> of an instance is the number of groups that it leads, the
  * main one included.
  *
- * <p>Each group has a row in the slot store, which its candidates read once per lease. The leader <em>offers</em> the
- * group by writing its load there. A candidate whose load is lower by two or more replaces that by a <em>claim</em>.
- * The others then withdraw their candidacy, and the leader steps down between two runs. Each such move makes the loads
- * more equal, so the moves end. Safety depends on none of this.
+ * <p>Each group has a row in the slot store (the store for scheduled runs), which its candidates read once per lease.
+ * The leader <em>offers</em> the group by writing its load there. A candidate whose load is lower by two or more
+ * replaces the offer with a
+ * <em>claim</em>. The others then withdraw their candidacy, and the leader steps down between two runs. Each such move
+ * makes the loads more equal, so groups eventually stop moving. The guarantee of a single leader does not depend on
+ * balancing.
  */
 final class GroupBalancer {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -85,7 +87,7 @@ final class GroupBalancer {
         }
     }
 
-    private long load() {
+    private long currentLoad() {
         return groups.stream().filter(BalancedGroup::countsTowardsLoad).count()
                 + (main.isUsed() && main.leads() ? 1 : 0);
     }
@@ -108,7 +110,7 @@ final class GroupBalancer {
         }
     }
 
-    /** This instance's part in the balancing of one group. Used on the balancer's thread. */
+    /** This instance's part in the balancing of one group. Only the balancer's thread uses it. */
     private final class BalancedGroup {
         private final Election election;
         private final JobGroup group;
@@ -156,14 +158,15 @@ final class GroupBalancer {
             setCandidate(!isForOther);
             Lead lead = election.lead().orElse(null);
             if (lead != null) {
-                // by the second read, all other candidates have seen the claim
-                boolean moves = isForOther && load() >= row.load() + 2 && (reads == 1 || tryStepDown(lead));
-                Bid offer = Bid.offer(load());
+                // Step down only from the second read of the claim on, by when all other candidates have seen it too.
+                boolean moves = isForOther && currentLoad() >= row.load() + 2 && (reads == 1 || tryStepDown(lead));
+                Bid offer = Bid.offer(currentLoad());
                 if (!moves && !offer.equals(row) && replace(row, offer)) {
                     setCandidate(true);
                 }
-            } else if (row != null && !row.isClaim() && row.load() >= load() + 2 && isEligible.getAsBoolean()) {
-                Bid claim = new Bid(load(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
+            } else if (row != null && !row.isClaim() && row.load() >= currentLoad() + 2 && isEligible.getAsBoolean()) {
+                Bid claim =
+                        new Bid(currentLoad(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
                 ownClaim = replace(row, claim) ? claim : null;
             }
         }

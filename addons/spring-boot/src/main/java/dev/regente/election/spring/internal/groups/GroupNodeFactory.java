@@ -61,7 +61,10 @@ public record GroupNodeFactory(
         }
     }
 
-    /** Returns a node that is not started; null if there is no lease store, or a mock has replaced the election. */
+    /**
+     * Builds the node without starting it. Returns null if there is no lease store, or if a mock has replaced the
+     * election.
+     */
     @Nullable
     ElectionNode build() {
         if (!(election instanceof Election real)) {
@@ -77,7 +80,7 @@ public record GroupNodeFactory(
                         + " elections. To give each group its own leader, add a DataSource");
                 return null;
             }
-            store = new DatabaseSettings(environment, database).leaseStore(properties);
+            store = new DatabaseSettings(environment, database).createLeaseStore(properties);
             lease = Collections.max(List.of(lease, MIN_DATABASE_LEASE));
             if (cluster.equals(NodeSettings.DEFAULT_CLUSTER)) {
                 // With peers the cluster may have the default name, but applications that share a database need

@@ -31,7 +31,7 @@ public final class JobGroup {
         this.stopTimeout = stopTimeout;
     }
 
-    /** Returns null while this node takes no part in the election. */
+    /** Returns the group's election, or null while this node takes no part in it. */
     @Nullable
     public LeaderElection election() {
         return election.get();
@@ -42,7 +42,7 @@ public final class JobGroup {
         return now != null && now.isLeader();
     }
 
-    /** Whether this instance has a component or a scheduled job in this group. */
+    /** Returns whether this instance has a component or a scheduled job in this group. */
     boolean isUsed() {
         return isUsed;
     }
@@ -74,7 +74,7 @@ public final class JobGroup {
         }
     }
 
-    /** Waits until running work has ended. Returns the names of what still runs. */
+    /** Waits until running work has ended. Returns the names of the work that is still running after {@code atMost}. */
     private List<String> awaitEnd(Duration atMost) {
         // Usually the running work is only a poll that finds nothing due.
         work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
@@ -110,7 +110,7 @@ public final class JobGroup {
      * election has answered.
      *
      * @param handOff asks the election for the transfer; not called if work is still running after the stop timeout
-     * @return the answer of the election, or a refusal with the names of the work that runs
+     * @return the answer of the election, or a refusal with the names of the work that is still running
      */
     public CompletableFuture<HandOffResult> drainAndTransfer(Supplier<CompletableFuture<HandOffResult>> handOff) {
         work.beginTransfer();

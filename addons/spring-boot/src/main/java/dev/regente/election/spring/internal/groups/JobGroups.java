@@ -33,7 +33,7 @@ public final class JobGroups {
     private boolean running;
     private boolean hasNoStore;
     private @Nullable ElectionNode node;
-    /** Null unless the node has started. */
+    /** The balancer, or null until the groups' election node has started. */
     private @Nullable GroupBalancer balancer;
 
     public JobGroups(
@@ -61,7 +61,7 @@ public final class JobGroups {
      * Returns the named group, and creates it if necessary. Returns the main group if the name is empty, or if groups
      * cannot have elections, as with a fake election.
      *
-     * @param isScheduled whether this instance schedules the job that asks
+     * @param isScheduled whether this instance schedules the job for which the group is requested
      */
     public synchronized JobGroup getOrCreate(String name, boolean isScheduled) {
         if (!name.isEmpty() && !name.matches(NAME)) {
@@ -77,7 +77,7 @@ public final class JobGroups {
         }
         if (running) {
             // The job belongs to a lazy bean, which was created after the start.
-            groups.forEach(this::join);
+            groups.forEach(this::joinElection);
         }
         return group;
     }
@@ -93,10 +93,10 @@ public final class JobGroups {
 
     public synchronized void start() {
         running = true;
-        groups.forEach(this::join);
+        groups.forEach(this::joinElection);
     }
 
-    private void join(String name, JobGroup group) {
+    private void joinElection(String name, JobGroup group) {
         if (!group.isUsed() || elections.containsKey(name)) {
             return;
         }

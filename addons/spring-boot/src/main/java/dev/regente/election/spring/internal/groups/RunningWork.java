@@ -100,7 +100,10 @@ public final class RunningWork {
                 .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
     }
 
-    /** Waits until all work on other threads has ended, or the time is over. An interrupted thread waits no longer. */
+    /**
+     * Waits until all work on other threads has ended, or the time is over. Returns early if the calling thread is
+     * interrupted.
+     */
     synchronized void awaitEnd(Duration atMost) {
         try {
             long left = TimeUnit.NANOSECONDS.convert(atMost);

@@ -25,10 +25,10 @@ final class AttemptInvocation extends ReflectiveMethodInvocation {
     /** Continues a call that has reached the advice of {@link LeaderOnly}. */
     static @Nullable Object proceed(ProxyMethodInvocation call, MethodInterceptor eachAttempt) throws Throwable {
         Class<?> type = AopProxyUtils.ultimateTargetClass(call.getThis());
-        List<Object> all = new ArrayList<>(interceptorsOf(call.getProxy(), call, type));
+        List<Object> all = new ArrayList<>(findInterceptors(call.getProxy(), call, type));
         Object target = call.getThis();
         for (Object inner; (inner = AopProxyUtils.getSingletonTarget(target)) != null; target = inner) {
-            all.addAll(interceptorsOf(target, call, type));
+            all.addAll(findInterceptors(target, call, type));
         }
         List<Object> remaining = all.stream()
                 .dropWhile(each -> !(each instanceof LeaderOnlyPostProcessor.Redirection))
@@ -41,7 +41,7 @@ final class AttemptInvocation extends ReflectiveMethodInvocation {
         return new AttemptInvocation(call, target, ordered).proceed();
     }
 
-    private static List<Object> interceptorsOf(Object proxy, ProxyMethodInvocation call, Class<?> type) {
+    private static List<Object> findInterceptors(Object proxy, ProxyMethodInvocation call, Class<?> type) {
         ProxyFactory copy = new ProxyFactory();
         copy.addAdvisors(((Advised) proxy).getAdvisors());
         return copy.getInterceptorsAndDynamicInterceptionAdvice(call.getMethod(), type);

@@ -12,7 +12,7 @@ import org.springframework.scheduling.config.TriggerTask;
 import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
- * A task that does for a job what Spring's own schedule does not: it catches up missed or failed slots, and retries
+ * A periodic task that catches up a job's missed or failed scheduled runs (slots), and retries
  * calls that found another run in progress. It runs on the same scheduler as the job's method.
  *
  * <p>It is scheduled with a trigger instead of a fixed delay. A scheduler with virtual threads runs all fixed-delay
@@ -30,11 +30,11 @@ public final class CatchUpTask implements SchedulingAwareRunnable {
     public CatchUpTask(LeaderOnlyMethod method, Runnable check) {
         this.name = method.name();
         this.check = check;
-        this.qualifier = schedulerOf(method.method());
+        this.qualifier = findSchedulerName(method.method());
     }
 
-    private static @Nullable String schedulerOf(Method method) {
-        return SpringSchedule.annotations(method).stream()
+    private static @Nullable String findSchedulerName(Method method) {
+        return SpringSchedule.findAnnotations(method).stream()
                 .map(scheduled ->
                         AnnotationUtils.getAnnotationAttributes(scheduled).get(SCHEDULER))
                 .filter(name -> name != null && !name.equals(""))
@@ -43,7 +43,7 @@ public final class CatchUpTask implements SchedulingAwareRunnable {
                 .orElse(null);
     }
 
-    /** Begins to check once a second. */
+    /** Schedules this task to run once a second. */
     @Nullable
     ScheduledTask schedule(ScheduledTaskRegistrar scheduler) {
         return scheduler.scheduleTriggerTask(new TriggerTask(this, new PeriodicTrigger(CHECK_INTERVAL)));

@@ -17,7 +17,7 @@ import org.springframework.util.ClassUtils;
 final class ExactlyOnceRules {
     private ExactlyOnceRules() {}
 
-    static SettingException noSlots(String job) {
+    static SettingException noFixedScheduleException(String job) {
         return SettingException.exactlyOnceImpossible(
                 job,
                 "it does not run only at fixed times",

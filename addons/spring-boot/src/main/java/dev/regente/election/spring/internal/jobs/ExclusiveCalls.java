@@ -14,16 +14,16 @@ import java.util.function.BooleanSupplier;
  */
 public final class ExclusiveCalls {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** The SQL states for a missing table or a missing privilege begin with this. */
+    /** The prefix of the SQL states for a missing table or a missing privilege. */
     private static final String NO_ACCESS = "42";
 
     private final String name;
     private final JobLock lock;
     private final SlotStore store;
     /**
-     * Whether the store has ever answered this process. Until it has, a missing table or privilege lets a call run
-     * without the lock, with a warning. Such methods needed no table before release 0.4, and must keep working where
-     * the application cannot have one. Each call tries the lock again.
+     * Whether the store has ever answered this process. Until the first answer, a missing table or privilege lets a
+     * call run without the lock, with a warning. Such methods needed no table before release 0.4, and must keep working
+     * where the application cannot have one. Each call tries the lock again.
      */
     private volatile boolean hasTable;
 
@@ -61,8 +61,8 @@ public final class ExclusiveCalls {
     }
 
     /**
-     * Makes the call unless another run is in progress or the condition is false. Does not wait for the lock, because
-     * the scheduler's thread has other tasks.
+     * Runs {@code call} unless another run is in progress or {@code mayRun} returns false. Does not wait for the lock,
+     * because the scheduler's thread has other tasks.
      */
     public void run(BooleanSupplier mayRun, Runnable call) {
         boolean isRetry = isWaiting;

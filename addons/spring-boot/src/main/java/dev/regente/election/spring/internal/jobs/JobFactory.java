@@ -67,8 +67,8 @@ public final class JobFactory {
     /**
      * Creates the jobs of these methods.
      *
-     * @param all all methods of the application, for their names
-     * @param isScheduling whether the application calls scheduled methods
+     * @param all all scheduled methods of the application, which are needed to choose unique names
+     * @param isScheduling whether scheduling is enabled in the application
      */
     void createJobs(Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, boolean isScheduling) {
         Map<LeaderOnlyMethod, SpringSchedule> schedules = new HashMap<>();
@@ -79,7 +79,7 @@ public final class JobFactory {
                     && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
             method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
             if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
-                throw ExactlyOnceRules.noSlots(method.name());
+                throw ExactlyOnceRules.noFixedScheduleException(method.name());
             } else if (schedule.slots().isEmpty()) {
                 continue;
             }
@@ -93,7 +93,7 @@ public final class JobFactory {
                 schedules.put(method, schedule);
             }
         }
-        SlotStore store = schedules.isEmpty() ? null : sharedStore();
+        SlotStore store = schedules.isEmpty() ? null : getOrCreateSharedStore();
         List<LeaderOnlyMethod> named = new ArrayList<>();
         schedules.keySet().forEach(method -> {
             if (store == null && !method.annotation().exactlyOnce()) {
@@ -103,7 +103,7 @@ public final class JobFactory {
                                 + " regente.slots",
                         method.name());
             } else {
-                // a bean may be destroyed and created anew
+                // Reuse the earlier name if the bean was destroyed and has been created again.
                 method.setName(names.computeIfAbsent(method.description(), any -> reserveName(method, all)));
                 named.add(method);
             }
@@ -119,8 +119,8 @@ public final class JobFactory {
         hasCreatedStartupJobs = true;
     }
 
-    /** Returns the same store for all jobs, so that it knows which jobs this instance has. */
-    private @Nullable SlotStore sharedStore() {
+    /** Returns the same store for all jobs, so that the store knows which jobs this instance has. */
+    private @Nullable SlotStore getOrCreateSharedStore() {
         if (sharedStore == null) {
             sharedStore = stores.get();
         }
@@ -137,6 +137,10 @@ public final class JobFactory {
         }
     }
 
+    /**
+     * Applies {@link LeaderOnly#silenceLimit}: how long the next run waits for an instance that has stopped sending
+     * heartbeats.
+     */
     private void setSilenceLimit(LeaderOnlyMethod method, Consumer<Duration> setting) {
         String limit = properties.resolveStringValue(method.annotation().silenceLimit());
         try {
@@ -178,7 +182,8 @@ public final class JobFactory {
             job.catchesUp(annotation.catchUp());
         }
         if (method.annotation().name().isEmpty()) {
-            // a release may add or remove another bean with the same method, and so change the name
+            // A new release of the application may add or remove another bean with the same method, which changes the
+            // job's name. So runs recorded under the other possible name count too.
             boolean hasDefault = method.name().equals(method.defaultName());
             String former = hasDefault ? nameWithBean(method) : method.defaultName();
             if (!owners.containsKey(former)) {

@@ -97,7 +97,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         isUsed = true;
         if (initialized) {
             // This is a lazy bean, which was created after the start.
-            prepare(scheduled);
+            createAndScheduleJobs(scheduled);
         }
     }
 
@@ -107,12 +107,15 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         methods.removeIf(method -> method.target() == bean);
     }
 
-    /** Called when all beans exist. Fails without an election, because the methods would then run on all nodes. */
+    /**
+     * Creates the jobs once all beans exist. Fails startup if there is no election, because the methods would then run
+     * on all nodes.
+     */
     @Override
     public void afterSingletonsInstantiated() {
         initialized = true;
         if (isUsed) {
-            prepare(List.copyOf(methods));
+            createAndScheduleJobs(List.copyOf(methods));
         }
         if (!methods.isEmpty() && !isScheduling()) {
             LOG.warn(
@@ -126,7 +129,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return scheduling.stream().findAny().isPresent();
     }
 
-    private void prepare(Collection<LeaderOnlyMethod> added) {
+    private void createAndScheduleJobs(Collection<LeaderOnlyMethod> added) {
         if (mainGroup().election() == null) {
             throw SettingException.noElection("@LeaderOnly methods");
         }
@@ -139,8 +142,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         }
     }
 
-    /** Called by Spring when it begins to schedule. */
-    public void startSchedule(ScheduledTaskRegistrar registrar) {
+    /** Schedules the jobs' catch-up tasks. Spring calls this method when it starts scheduling. */
+    public void onSchedulingStarted(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
         if (SpringReports.HAS_OBSERVATIONS) {
             RunObservations.ignoreCallsOf(registrar, beans, this::isJob);
@@ -158,7 +161,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
                         type.isInstance(job.target()) && job.method().getName().equals(called.getName()));
     }
 
-    private Iterable<ScheduledTask> springTasks() {
+    private Iterable<ScheduledTask> findSpringTasks() {
         return scheduling.stream()
                 .flatMap(each -> each.getScheduledTasks().stream())
                 .toList();
@@ -169,7 +172,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         if (registrar == null) {
             return;
         }
-        method.setReports(new SpringReports(method, registrar, this::springTasks));
+        method.setReports(new SpringReports(method, registrar, this::findSpringTasks));
         if (method.job() != null) {
             method.setPollTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
         } else if (method.exclusiveCalls() != null) {
@@ -185,31 +188,32 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     private void catchUp(LeaderOnlyMethod method) {
-        runDue(method);
-        method.reports().showLastRun();
-        method.drainFailures().forEach(method.reports()::handle);
+        runDueSlots(method);
+        method.reports().restoreLastOutcome();
+        method.drainFailures().forEach(method.reports()::passToErrorHandler);
     }
 
     /**
-     * Runs the due slots for a call of the scheduler. The last failure is thrown to the scheduler if no other advice
-     * could catch it; all others are passed to its error handler.
+     * Runs the scheduled runs (slots) that are due, for a call of the scheduler. The last failure is thrown to the
+     * scheduler if no other advice could catch it; all others are passed to its error handler.
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
-        runDue(method);
+        runDueSlots(method);
         SpringReports reports = method.reports();
         if (reports == null) {
             return;
         }
         List<Throwable> failures = method.drainFailures();
-        Throwable last = failures.isEmpty() || !method.isAdvisedFirst() ? null : failures.remove(failures.size() - 1);
-        failures.forEach(reports::handle);
+        Throwable last =
+                failures.isEmpty() || !method.isOutermostAdvice() ? null : failures.remove(failures.size() - 1);
+        failures.forEach(reports::passToErrorHandler);
         if (last != null) {
             throw last;
         }
-        reports.showFailureAfterThisCall();
+        reports.restoreFailureAfterThisCall();
     }
 
-    private int runDue(LeaderOnlyMethod method) {
+    private int runDueSlots(LeaderOnlyMethod method) {
         ScheduledJob job = method.job();
         RunningWork work = groupOf(method).work();
         LeaderElection election = groupOf(method).election();
@@ -225,8 +229,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     /** Handles a call from outside the bean, by the scheduler or the application. */
     @Nullable
-    Object call(MethodInvocation invocation) throws Throwable {
-        LeaderOnlyMethod method = find(invocation);
+    Object handleCall(MethodInvocation invocation) throws Throwable {
+        LeaderOnlyMethod method = findMethod(invocation);
         if (method != null && method.isCalledByJob()) {
             return method.proceedForJob(invocation);
         }
@@ -272,7 +276,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     /** Warns if a call was skipped while there is no leader, because then no node does its work. */
     private void warnWithoutLeader(String name, @Nullable LeaderElection election) {
         Leadership known = election == null ? null : election.leadership();
-        // a mock returns null
+        // leadership() returns null if the election is a mock.
         if (known != null && known.leader().isEmpty()) {
             LOG.warn(
                     "{} was called and did not run, because there is no leader at the moment. This is always"
@@ -318,7 +322,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return ran[0];
     }
 
-    private @Nullable LeaderOnlyMethod find(MethodInvocation invocation) {
+    private @Nullable LeaderOnlyMethod findMethod(MethodInvocation invocation) {
         Object target = invocation.getThis();
         if (target != null) {
             Method called = AopUtils.getMostSpecificMethod(invocation.getMethod(), target.getClass());
@@ -331,7 +335,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return null;
     }
 
-    /** Returns the methods that have a job. */
+    /** Returns the methods that run at fixed times, and so have a {@link ScheduledJob}. */
     public List<LeaderOnlyMethod> jobs() {
         return methods.stream().filter(method -> method.job() != null).toList();
     }
@@ -366,7 +370,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
 
     /** Warns of jobs that are still running when leadership has ended. */
     public void warnOfRunningJobs(RevokeReason reason) {
-        List<String> names = running();
+        List<String> names = runningMethodNames();
         if (!names.isEmpty() && reason != RevokeReason.RENEWED) {
             LOG.warn(
                     "leadership was lost while {} is running. The next leader may start it again before this"
@@ -376,7 +380,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /** Returns the names of the scheduled methods without a group that run on this node. */
-    public List<String> running() {
+    public List<String> runningMethodNames() {
         return methods.stream()
                 .filter(method -> method.isRunning() && groupOf(method) == mainGroup())
                 .map(LeaderOnlyMethod::name)
@@ -394,7 +398,7 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
         return running;
     }
 
-    /** Stops before the election. */
+    /** Returns a phase just above the election's, so that jobs stop before the election does. */
     @Override
     public int getPhase() {
         return ElectionLifecycle.PHASE + 1;

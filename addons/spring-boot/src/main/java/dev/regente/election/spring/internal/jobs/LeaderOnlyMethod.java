@@ -45,7 +45,7 @@ public final class LeaderOnlyMethod {
     private final Method proxyMethod;
 
     private final LeaderOnly annotation;
-    /** The name for logs and metrics; under it the job stores its slots. */
+    /** The name in logs and metrics, under which the job also records its scheduled runs (slots). */
     private volatile String name;
 
     /** Held during a scheduled run, or a run from the actuator endpoint, so that the two never overlap. */
@@ -56,7 +56,7 @@ public final class LeaderOnlyMethod {
     private final AtomicInteger calls = new AtomicInteger();
 
     /**
-     * Set while the job is calling the method on this thread; says how to continue that call. It is unset inside the
+     * Holds the continuation of the call while the job is calling the method on this thread. It is unset inside the
      * method, because the method may call itself.
      */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
@@ -111,7 +111,7 @@ public final class LeaderOnlyMethod {
         return method.getDeclaringClass().getSimpleName() + "." + method.getName();
     }
 
-    /** Returns the class, method and bean, for messages. No other method has the same. */
+    /** Returns a unique description for messages, which names the class, the method and the bean. */
     String description() {
         return target.getClass().getName() + "." + method.getName() + " of the bean '" + beanName + "'";
     }
@@ -121,7 +121,7 @@ public final class LeaderOnlyMethod {
                 || AnnotatedElementUtils.hasAnnotation(target.getClass(), Async.class);
     }
 
-    /** Whether the other is this method of this bean, which may have been created anew. */
+    /** Returns whether {@code other} is the same method of the same bean, even if the bean has been recreated. */
     boolean isSameAs(LeaderOnlyMethod other) {
         return description().equals(other.description());
     }
@@ -175,7 +175,7 @@ public final class LeaderOnlyMethod {
         reports = newReports;
     }
 
-    /** Returns and forgets the failures of slots since the last call, the oldest first. */
+    /** Removes and returns the failures of scheduled runs that have not been handled yet, oldest first. */
     List<Throwable> drainFailures() {
         List<Throwable> failures = new ArrayList<>();
         for (Throwable failure; (failure = unhandled.poll()) != null; ) {
@@ -188,7 +188,7 @@ public final class LeaderOnlyMethod {
      * Returns whether the {@link LeaderOnly} advice is the outermost one. Its exceptions then go straight to the
      * caller, and no other advice can retry the call.
      */
-    boolean isAdvisedFirst() {
+    boolean isOutermostAdvice() {
         return proxy instanceof Advised advised
                 && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.Redirection;
     }
@@ -241,7 +241,7 @@ public final class LeaderOnlyMethod {
     /**
      * Calls the method through its proxies.
      *
-     * @param continuation takes the place of the advice of {@link LeaderOnly}
+     * @param continuation the interceptor that runs in place of the {@link LeaderOnly} advice
      */
     @Nullable
     public Object callForJob(MethodInterceptor continuation) throws Exception {
@@ -286,7 +286,7 @@ public final class LeaderOnlyMethod {
         });
     }
 
-    /** Counts a call of the application, until {@link #endCall}. */
+    /** Records that a call by the application is in progress, until {@link #endCall} is called. */
     void beginCall() {
         calls.incrementAndGet();
     }
@@ -295,14 +295,14 @@ public final class LeaderOnlyMethod {
         calls.decrementAndGet();
     }
 
-    /** Whether a slot or a call runs on this node. */
+    /** Returns whether a scheduled run or a direct call of the method is in progress on this node. */
     boolean isRunning() {
         return calls.get() > 0 || runPermit.availablePermits() == 0;
     }
 
     /**
      * Calls the method once as the application would, on a thread of the executor. Returns false and does nothing if
-     * the method runs on this node, or waits for such a thread.
+     * the method is already running on this node, or an earlier manual run is still waiting for a thread.
      */
     public boolean runNow(Executor executor) {
         if (isRunning() || !hasManualRun.compareAndSet(false, true)) {
@@ -318,7 +318,7 @@ public final class LeaderOnlyMethod {
     }
 
     private void runManually() {
-        // a slot that began meanwhile ends first
+        // Wait for a scheduled run that may have started in the meantime.
         runPermit.acquireUninterruptibly();
         try {
             ReflectionUtils.invokeMethod(proxyMethod, proxy);
@@ -329,14 +329,14 @@ public final class LeaderOnlyMethod {
     }
 
     /**
-     * Whether the present call comes from {@link #callForJob}, perhaps repeated by advice such as that of
+     * Returns whether the current call comes from {@link #callForJob}, perhaps repeated by advice such as that of
      * {@code @Retryable}.
      */
     boolean isCalledByJob() {
         return jobCall.get() != null;
     }
 
-    /** Continues a call that {@link #isCalledByJob}. */
+    /** Continues a call for which {@link #isCalledByJob} is true. */
     @Nullable
     Object proceedForJob(MethodInvocation call) throws Throwable {
         MethodInterceptor continuation = jobCall.get();

@@ -53,7 +53,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
     record Redirection(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-            return jobs.getObject().call(invocation);
+            return jobs.getObject().handleCall(invocation);
         }
     }
 
@@ -76,7 +76,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                 },
                 new Redirection(jobs));
         setBeforeExistingAdvisors(true);
-        // scheduled methods need not be in an interface
+        // Proxy the class itself, because scheduled methods need not be declared in an interface.
         setProxyTargetClass(true);
     }
 
@@ -98,7 +98,8 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
             Object called = target == null ? bean : target;
             String name = ComponentFinder.publicName(beanName);
             List<LeaderOnlyMethod> withSchedule = methods.entrySet().stream()
-                    .filter(each -> !SpringSchedule.annotations(each.getKey()).isEmpty())
+                    .filter(each ->
+                            !SpringSchedule.findAnnotations(each.getKey()).isEmpty())
                     .map(each -> new LeaderOnlyMethod(proxy, called, name, each.getKey(), each.getValue()))
                     .toList();
             if (!withSchedule.isEmpty()) {
@@ -116,12 +117,13 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
 
     private static void validate(Class<?> type, Method method, LeaderOnly annotation) {
         ListenerContainer.warnIfListener(type, method);
-        if (!annotation.group().isEmpty() && SpringSchedule.annotations(method).isEmpty()) {
+        if (!annotation.group().isEmpty()
+                && SpringSchedule.findAnnotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
                     + " has a group and no schedule: add @Scheduled, or remove the group");
         }
-        if (annotation.exactlyOnce() && SpringSchedule.annotations(method).isEmpty()) {
-            throw ExactlyOnceRules.noSlots(type.getSimpleName() + "." + method.getName());
+        if (annotation.exactlyOnce() && SpringSchedule.findAnnotations(method).isEmpty()) {
+            throw ExactlyOnceRules.noFixedScheduleException(type.getSimpleName() + "." + method.getName());
         }
         if (method.getReturnType() != void.class) {
             throw new IllegalStateException("a @LeaderOnly method must return void, but "

@@ -14,7 +14,7 @@ import org.springframework.scheduling.support.ScheduledTaskObservationDocumentat
 
 /**
  * Records Spring's observation {@code tasks.scheduled.execution} once for each actual run of a job, instead of once for
- * each call of the scheduler. Needs Spring 6.1.
+ * each call of the scheduler. It requires Spring 6.1 or later.
  */
 final class RunObservations {
     private RunObservations() {}
@@ -26,10 +26,13 @@ final class RunObservations {
         }
     }
 
-    /** Leaves the scheduler's calls of jobs unobserved. Each would count as a successful run, even on a follower. */
+    /**
+     * Suppresses the observations of the scheduler's own calls of jobs. Each call would otherwise count as a successful
+     * run, even on a follower.
+     */
     static void ignoreCallsOf(
             ScheduledTaskRegistrar registrar, BeanFactory beans, BiPredicate<Class<?>, Method> isJob) {
-        // Spring Boot gives its bean to the registrar only later
+        // Fall back to the bean, because Spring Boot may not have passed its registry to the registrar yet.
         ObservationRegistry registry = registrar.getObservationRegistry() != null
                 ? registrar.getObservationRegistry()
                 : beans.getBeanProvider(ObservationRegistry.class).getIfUnique();

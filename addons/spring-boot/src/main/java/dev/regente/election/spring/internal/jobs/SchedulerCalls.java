@@ -28,10 +28,10 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.util.ReflectionUtils.MethodFilter;
 
 /**
- * Tells the calls of Spring's scheduler from those of the application. A scheduler's call of a {@link LeaderOnly}
- * method runs the slots that are due, whereas the application's call runs the method at once.
+ * Distinguishes calls by Spring's scheduler from calls by the application. A scheduler's call of a {@link LeaderOnly}
+ * method runs the scheduled runs (slots) that are due, whereas the application's call runs the method at once.
  *
- * <p>Both would call the same object, so the scheduler is given one of its own: a <em>marking proxy</em> that notes
+ * <p>Both would call the same object, so the scheduler is given a separate object: a <em>marking proxy</em> that notes
  * the call in a thread-local variable and passes it on to the bean. To that end this class wraps Spring's processor of
  * {@code @Scheduled}, and substitutes the marking proxy wherever that processor is given such a bean. This uses only
  * public methods that all supported versions of Spring have, and works with any {@code TaskScheduler}.
@@ -48,7 +48,10 @@ public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware
     /** Identifies a processor that has been wrapped. */
     public interface WrappedProcessor {}
 
-    /** Returns whether the scheduler is calling this very method on the current thread, and not one that calls it. */
+    /**
+     * Returns whether the scheduler is calling {@code method} directly on the current thread. Returns false if the
+     * scheduler called another method, which in turn calls {@code method}.
+     */
     static boolean isCalling(Method method) {
         MethodInvocation call = CURRENT_CALL.get();
         return call != null
@@ -61,7 +64,10 @@ public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware
         processors = beans instanceof AbstractBeanFactory factory ? factory.getBeanPostProcessors() : List.of();
     }
 
-    /** Spring creates priority-ordered post-processors first, so this one sees the processor of {@code @Scheduled}. */
+    /**
+     * Returns the lowest precedence. Being {@code PriorityOrdered} is enough for Spring to create this post-processor
+     * before the processor of {@code @Scheduled}, which it must wrap.
+     */
     @Override
     public int getOrder() {
         return LOWEST_PRECEDENCE;
@@ -78,8 +84,8 @@ public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware
     }
 
     /**
-     * Wraps a processor that could not be wrapped as a bean, because its class is final or it was created before this one. It is
-     * replaced in the factory's list, before the first bean with a job reaches it.
+     * Wraps a processor that could not be wrapped as a bean, because its class is final or it was created before this
+     * post-processor. The processor is replaced in the factory's list, before the first bean with a job reaches it.
      */
     private void wrapRemainingProcessors(Object nextBean) {
         for (int i = 0; i < processors.size(); i++) {
@@ -102,11 +108,11 @@ public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware
             case "postProcessAfterInitialization" -> {
                 Object bean = arguments[0];
                 if (AopUtils.isAopProxy(bean) && hasScheduledLeaderOnlyMethod(bean)) {
-                    Object marking =
-                            markingProxies.computeIfAbsent(bean, any -> createProxy(bean, SchedulerCalls::mark));
+                    Object marking = markingProxies.computeIfAbsent(
+                            bean, any -> createProxy(bean, SchedulerCalls::markAndProceed));
                     arguments[0] = marking;
                     Object result = call.proceed();
-                    // the application must get the bean itself
+                    // Return the bean itself, because the marking proxy is only for the scheduler.
                     return result == marking ? bean : result;
                 }
             }
@@ -125,12 +131,12 @@ public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware
             return false;
         }
         MethodFilter isJob = method -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
-                && !SpringSchedule.annotations(method).isEmpty();
+                && !SpringSchedule.findAnnotations(method).isEmpty();
         return !MethodIntrospector.selectMethods(AopProxyUtils.ultimateTargetClass(bean), isJob)
                 .isEmpty();
     }
 
-    private static @Nullable Object mark(MethodInvocation call) throws Throwable {
+    private static @Nullable Object markAndProceed(MethodInvocation call) throws Throwable {
         MethodInvocation outer = CURRENT_CALL.get();
         CURRENT_CALL.set(call);
         try {

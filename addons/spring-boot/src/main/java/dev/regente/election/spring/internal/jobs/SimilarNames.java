@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Separates jobs whose names the database cannot tell apart, as MySQL by default does with {@code Report} and
- * {@code report}. They would share their rows, and each slot would run only one of them.
+ * Renames jobs whose names the database cannot tell apart, as MySQL by default does with {@code Report} and
+ * {@code report}. Otherwise such jobs would share their rows, and only one of them would run at each scheduled time.
  */
 final class SimilarNames {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);

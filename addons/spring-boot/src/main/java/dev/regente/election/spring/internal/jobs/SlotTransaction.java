@@ -37,8 +37,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.StringUtils;
 
 /**
- * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's manager, which also marks the slot
- * as done.
+ * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's transaction manager. The same
+ * transaction marks the scheduled run (slot) as done.
  */
 final class SlotTransaction implements ScheduledJob.CommittingWork {
     /**
@@ -58,7 +58,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         this.method = method;
         this.manager = findManager(beans);
         this.definition = findDefinition(beans);
-        // the managers of JDBC, JPA and Hibernate have this property, and no common type
+        // Read "dataSource" by reflection: the JDBC, JPA and Hibernate managers all have it, but share no type that
+        // declares it.
         BeanWrapper properties = new BeanWrapperImpl(manager);
         if (!(properties.isReadableProperty("dataSource")
                         && properties.getPropertyValue("dataSource") instanceof DataSource own)
@@ -93,7 +94,10 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
                 "add spring-boot-starter-jdbc or -data-jpa, or mark one manager as @Primary");
     }
 
-    /** Returns what {@code @Transactional} says on the method or its class. */
+    /**
+     * Returns the transaction settings from {@code @Transactional} on the method or its class, or the defaults if there
+     * is none.
+     */
     private TransactionDefinition findDefinition(BeanFactory beans) {
         TransactionAttribute declared = beans.getBeanProvider(TransactionAttributeSource.class).stream()
                 .map(source -> source.getTransactionAttribute(
@@ -131,7 +135,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
 
     @Override
     public void run(OpenSlot slot) throws Exception {
-        method.runSlot(slot.time(), slot.token(), new Attempts(slot)::commit);
+        method.runSlot(slot.time(), slot.token(), new Attempts(slot)::runAndCommit);
     }
 
     private int timeoutSeconds() {
@@ -146,7 +150,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
      * timeout, and Hibernate's own deadline cannot be extended later. So the transaction begins with a long timeout,
      * which {@link #restartTimeout} shortens.
      */
-    private TransactionDefinition definitionForRetry() {
+    private TransactionDefinition createDefinitionForRetry() {
         DefaultTransactionDefinition waiting = new DefaultTransactionDefinition(definition);
         if (timeoutSeconds() != TransactionDefinition.TIMEOUT_DEFAULT) {
             waiting.setTimeout(WAITING_TIMEOUT_SECONDS);
@@ -177,9 +181,9 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
     private final class Attempts {
         private final OpenSlot slot;
         private final Thread thread = Thread.currentThread();
-        /** Null between two transactions. */
+        /** The current transaction, or null between two transactions. */
         private @Nullable TransactionStatus status;
-        /** Why no transaction could follow a failed attempt, or null. */
+        /** The error that prevented a new transaction from beginning after a failed attempt, or null. */
         private @Nullable Exception retryBlocker;
 
         Attempts(OpenSlot slot) {
@@ -187,10 +191,10 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         }
 
         @Nullable
-        Object commit() throws Exception {
+        Object runAndCommit() throws Exception {
             try {
                 begin(definition);
-                method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::attempt));
+                method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::runAttempt));
                 checkMayContinue();
                 // This is registered after the method's own callbacks, so that the slot's row is locked as briefly as
                 // possible.
@@ -207,7 +211,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
             return null;
         }
 
-        private @Nullable Object attempt(MethodInvocation call) throws Throwable {
+        private @Nullable Object runAttempt(MethodInvocation call) throws Throwable {
             checkMayContinue();
             restartTimeout();
             try {
@@ -216,7 +220,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
                 try {
                     rollBack();
                     slot.checkRolledBack();
-                    begin(definitionForRetry());
+                    begin(createDefinitionForRetry());
                 } catch (SQLException | RuntimeException alsoFailed) {
                     retryBlocker = alsoFailed;
                 }

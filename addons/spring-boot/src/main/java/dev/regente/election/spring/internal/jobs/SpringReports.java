@@ -16,21 +16,21 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the
  * scheduler's {@code ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one
- * of its calls may run no slot or several, and a slot that is caught up runs without such a call. Thread-safe.
+ * call by the scheduler may perform no run or several, and a missed run is caught up without such a call. Thread-safe.
  */
 final class SpringReports {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** Spring 6.1 added observations of scheduled methods. */
+    /** Whether Spring has observations of scheduled methods, which version 6.1 added. */
     static final boolean HAS_OBSERVATIONS =
             isPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
-    /** Spring 6.2 added the outcome of a task's last run. */
+    /** Whether Spring records the outcome of a task's last run, which version 6.2 added. */
     private static final boolean HAS_OUTCOMES = isPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
 
     private final LeaderOnlyMethod method;
     private final ScheduledTaskRegistrar registrar;
     private final @Nullable TaskOutcome outcome;
 
-    /** @param tasks returns all scheduled tasks of the application */
+    /** Creates the reporter of one method. {@code tasks} supplies all scheduled tasks of the application. */
     SpringReports(LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, Supplier<Iterable<ScheduledTask>> tasks) {
         this.method = method;
         this.registrar = registrar;
@@ -47,7 +47,7 @@ final class SpringReports {
         if (outcome == null) {
             observed.call();
         } else {
-            outcome.record(observed);
+            outcome.runAndRecord(observed);
         }
     }
 
@@ -55,9 +55,9 @@ final class SpringReports {
      * Restores the outcome of the last actual run in {@code /actuator/scheduledtasks}. Spring overwrites it after each
      * of its calls, even one that ran nothing.
      */
-    void showLastRun() {
+    void restoreLastOutcome() {
         if (outcome != null) {
-            outcome.show();
+            outcome.publishLastOutcome();
         }
     }
 
@@ -65,9 +65,9 @@ final class SpringReports {
      * If the last run failed, restores that outcome after the scheduler's current call, which Spring will record as a
      * success.
      */
-    void showFailureAfterThisCall() {
+    void restoreFailureAfterThisCall() {
         if (outcome != null && outcome.hasFailed()) {
-            trySubmit(outcome::show);
+            trySubmit(outcome::publishLastOutcome);
         }
     }
 
@@ -75,7 +75,7 @@ final class SpringReports {
      * Passes a failure to the scheduler's {@code ErrorHandler}. It does so in a separate task, because a handler that
      * throws would cancel a periodic task.
      */
-    void handle(Throwable failure) {
+    void passToErrorHandler(Throwable failure) {
         if (!trySubmit(() -> ReflectionUtils.rethrowRuntimeException(failure))) {
             LOG.error("{} failed while the scheduler was shutting down", method.name(), failure);
         }

@@ -34,24 +34,24 @@ import org.springframework.util.StringValueResolver;
  */
 public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOtherSchedules) {
 
-    static Set<Scheduled> annotations(Method method) {
+    static Set<Scheduled> findAnnotations(Method method) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
     }
 
     /** Returns whether the method has a recurring schedule, as opposed to a one-time task. */
     public static boolean repeats(Method method) {
-        return annotations(method).stream()
+        return findAnnotations(method).stream()
                 .anyMatch(each -> each.fixedDelay() >= 0
                         || each.fixedRate() >= 0
                         || !(each.cron() + each.fixedDelayString() + each.fixedRateString()).isEmpty());
     }
 
-    /** Reads the schedules of a method. Throws what Spring throws if one is invalid. */
+    /** Reads the schedules of a method. If a schedule is invalid, Spring's own exception is thrown. */
     public static SpringSchedule of(Method method, Object bean, StringValueResolver properties) {
         List<Schedule> slots = new ArrayList<>();
         Set<Duration> delays = new HashSet<>();
         boolean others = false;
-        for (Scheduled annotation : annotations(method)) {
+        for (Scheduled annotation : findAnnotations(method)) {
             ScheduledTaskRegistrar tasks = new ScheduledTaskRegistrar();
             Parser parser = new Parser(tasks);
             parser.setEmbeddedValueResolver(properties);
@@ -61,8 +61,8 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
                 String zone = properties.resolveStringValue(annotation.zone());
                 slots.add(
                         StringUtils.hasText(zone)
-                                ? slotsOf(task.getTrigger())
-                                : new CronInDefaultZone(task.getExpression(), slotsOf(task.getTrigger())));
+                                ? toSchedule(task.getTrigger())
+                                : new CronInDefaultZone(task.getExpression(), toSchedule(task.getTrigger())));
                 delays.add(Duration.ZERO);
             } else if (!tasks.getFixedRateTaskList().isEmpty()) {
                 FixedRateTask task =
@@ -70,7 +70,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
                 slots.add(Schedule.every(task.getIntervalDuration()));
                 delays.add(task.getInitialDelayDuration());
             } else {
-                // a disabled cron expression gives no task
+                // A disabled cron expression ("-") creates no task, and does not count as a schedule.
                 others |= tasks.hasTasks();
             }
         }
@@ -78,7 +78,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
         return new SpringSchedule(slots, delay, others || delays.size() > 1);
     }
 
-    private static Schedule slotsOf(Trigger trigger) {
+    private static Schedule toSchedule(Trigger trigger) {
         return after -> trigger.nextExecution(new SimpleTriggerContext(after, after, after));
     }
 
@@ -95,7 +95,7 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
 
         @Override
         public Schedule inDefaultZone(ZoneId zone) {
-            return slotsOf(new CronTrigger(expression, zone));
+            return toSchedule(new CronTrigger(expression, zone));
         }
     }
 
@@ -116,7 +116,9 @@ public record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolea
         }
     }
 
-    /** Spring's parser, which here adds the tasks to a list and schedules none. */
+    /**
+     * Exposes Spring's parser of {@code @Scheduled}. It adds the parsed tasks to a registrar, and never schedules them.
+     */
     private static final class Parser extends ScheduledAnnotationBeanPostProcessor {
         Parser(ScheduledTaskRegistrar tasks) {
             super(tasks);

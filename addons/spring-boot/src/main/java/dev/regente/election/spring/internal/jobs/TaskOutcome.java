@@ -16,8 +16,8 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
  * Writes the outcome of a job's last run on this instance into Spring's tasks, where {@code /actuator/scheduledtasks}
- * reads it. Needs Spring 6.2. A task has neither a setter for its outcome nor a getter for its method, so two of its
- * fields are accessed by reflection. Thread-safe.
+ * reads it. It requires Spring 6.2 or later. A task has neither a setter for its outcome nor a getter for its method,
+ * so two of its fields are accessed by reflection. Thread-safe.
  */
 final class TaskOutcome {
     private static final String OUTCOME_FIELD = "lastExecutionOutcome";
@@ -34,28 +34,28 @@ final class TaskOutcome {
     }
 
     /** Runs the work, and publishes its start and its result. */
-    void record(Callable<?> run) throws Exception {
+    void runAndRecord(Callable<?> run) throws Exception {
         Instant began = Instant.now();
-        set(new TaskExecutionOutcome(began, Status.STARTED, null));
+        setAndPublish(new TaskExecutionOutcome(began, Status.STARTED, null));
         try {
             run.call();
-            set(new TaskExecutionOutcome(began, Status.SUCCESS, null));
+            setAndPublish(new TaskExecutionOutcome(began, Status.SUCCESS, null));
         } catch (Throwable e) {
-            set(new TaskExecutionOutcome(began, Status.ERROR, e));
+            setAndPublish(new TaskExecutionOutcome(began, Status.ERROR, e));
             throw e;
         }
     }
 
-    private synchronized void set(TaskExecutionOutcome outcome) {
+    private synchronized void setAndPublish(TaskExecutionOutcome outcome) {
         last = outcome;
-        show();
+        publishLastOutcome();
     }
 
     synchronized boolean hasFailed() {
         return last != null && last.status() == Status.ERROR;
     }
 
-    synchronized void show() {
+    synchronized void publishLastOutcome() {
         if (last == null) {
             return;
         }

@@ -24,7 +24,7 @@ public final class ApplicationEligibility {
 
     /**
      * Runs the checks. An {@link EligibilityCheck} is never called concurrently, so a caller that had to wait for
-     * another one reuses that caller's result.
+     * another caller reuses that caller's result.
      */
     public Eligibility check() throws Exception {
         long askedNanos = System.nanoTime();

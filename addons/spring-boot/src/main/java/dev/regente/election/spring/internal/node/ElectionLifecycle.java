@@ -11,7 +11,10 @@ import org.springframework.context.SmartLifecycle;
  * closes the election permanently.
  */
 public final class ElectionLifecycle implements SmartLifecycle {
-    /** Starts before the web server, whose phases begin 2048 below the default, and stops after it. */
+    /**
+     * The lifecycle phase of the election. It makes the election start before the web server, whose phases begin 2048
+     * below the default, and stop after the web server.
+     */
     public static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final LeaderElection election;

@@ -48,8 +48,9 @@ public final class LeadershipEvents implements ApplicationListener<ContextClosed
     }
 
     /**
-     * Called when the election has stopped. If a listener is closing the context, {@code onRevoked} would run only
-     * after all beans are gone, so its event is published now, inside that call of {@code close}.
+     * Publishes the {@code Revoked} event at once if an event listener is closing the context. The election's {@code
+     * onRevoked} callback runs on that listener's thread, so it would otherwise run only after all beans have been
+     * destroyed.
      */
     void onElectionStopped() {
         Lead lead = announced.get();
