@@ -12,10 +12,11 @@ import org.apache.curator.retry.RetryForever;
 import org.apache.curator.utils.CloseableUtils;
 
 /**
- * A participant of Curator's leader latch, in a session with the given timeout. A latch tells a participant only whether
- * it leads itself. To learn the leader, the others watch the latch's nodes in ZooKeeper and ask again after each change.
+ * A benchmark node that takes part in Apache Curator's {@code LeaderLatch}, with the configured timeout as its
+ * ZooKeeper session timeout. A latch tells a participant only whether it leads itself. To learn the leader, the others
+ * watch the latch's nodes in ZooKeeper and ask again after each change.
  *
- * <p>Has one argument more than {@link Peer}: the addresses of {@link ZooKeeperServers}.
+ * <p>The program takes the arguments of {@link Peer}, followed by the addresses of {@link ZooKeeperServers}.
  */
 public final class CuratorParticipant {
     private static final String PATH = "/leader";
@@ -29,7 +30,9 @@ public final class CuratorParticipant {
         this.latch = new LeaderLatch(client, PATH, Integer.toString(self.id()));
     }
 
-    /** Arguments: those of {@link Peer}, and the addresses of the ZooKeeper servers. */
+    /**
+     * Runs the participant. It takes the arguments of {@link Peer}, followed by the addresses of the ZooKeeper servers.
+     */
     public static void main(String[] args) throws Exception {
         Peer self = Peer.of(args);
         CuratorFramework client = CuratorFrameworkFactory.builder()
@@ -49,12 +52,12 @@ public final class CuratorParticipant {
         latch.addListener(new LeaderLatchListener() {
             @Override
             public void isLeader() {
-                report(self.id());
+                reportIfChanged(self.id());
             }
 
             @Override
             public void notLeader() {
-                report(0);
+                reportIfChanged(0);
             }
         });
         CuratorCache nodes = CuratorCache.build(client, PATH);
@@ -70,16 +73,16 @@ public final class CuratorParticipant {
     private void queryLeader() {
         try {
             String leader = latch.getLeader().getId();
-            // this participant's own leadership is reported by the latch's listener
+            // The latch's listener reports this participant's own leadership, so report only other leaders here.
             if (!leader.isEmpty() && Integer.parseInt(leader) != self.id()) {
-                report(Integer.parseInt(leader));
+                reportIfChanged(Integer.parseInt(leader));
             }
         } catch (Exception e) {
-            // ignored: the leader is read again after the next change
+            // The error can be ignored, because the leader is read again after the next change.
         }
     }
 
-    private synchronized void report(int leader) {
+    private synchronized void reportIfChanged(int leader) {
         if (leader != reported) {
             reported = leader;
             self.reportLeader(leader);

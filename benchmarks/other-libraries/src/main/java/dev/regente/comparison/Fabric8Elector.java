@@ -13,13 +13,16 @@ import java.util.concurrent.CompletableFuture;
 public final class Fabric8Elector {
     private Fabric8Elector() {}
 
-    /** Arguments: those of {@link Peer}, then {@code kubernetes:NAME} and the lease in milliseconds. */
+    /**
+     * Runs the candidate. It takes the arguments of {@link Peer}, followed by {@code kubernetes:NAME} and the lease in
+     * milliseconds.
+     */
     public static void main(String[] args) throws Exception {
         Peer self = Peer.of(args);
         String name = args[5].substring(args[5].indexOf(':') + 1) + "-fabric8";
         Duration lease = Duration.ofMillis(Long.parseLong(args[6]));
         KubernetesClient client = new KubernetesClientBuilder().build();
-        // a new identity for each process, as a new pod has a new name
+        // Each process gets a new identity, just as a new pod gets a new name.
         LeaseLock lock =
                 new LeaseLock(client.getNamespace(), name, UUID.randomUUID().toString());
         CompletableFuture<?> running = client.leaderElector()

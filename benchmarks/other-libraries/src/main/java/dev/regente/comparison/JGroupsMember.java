@@ -20,7 +20,7 @@ public final class JGroupsMember {
 
     private JGroupsMember() {}
 
-    /** Arguments: those of {@link Peer}. */
+    /** Runs the member. It takes the arguments described in {@link Peer}. */
     public static void main(String[] args) throws Exception {
         Peer self = Peer.of(args);
         System.setProperty("jgroups.bind_addr", "127.0.0.1");
@@ -44,7 +44,7 @@ public final class JGroupsMember {
         verification.setTimeout(self.heartbeatMillis());
         GMS membership = stack.findProtocol(GMS.class);
         membership.setJoinTimeout(JOIN_MILLIS);
-        // a view contains only addresses, so the address carries the node's number
+        // A view contains only addresses, so the node id is encoded in the address.
         long start = System.nanoTime();
         channel.addAddressGenerator(() -> new UUID(start, self.id()));
         channel.setReceiver(new Receiver() {

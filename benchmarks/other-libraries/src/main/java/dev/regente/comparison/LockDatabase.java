@@ -8,8 +8,9 @@ import java.sql.Statement;
 import java.time.Duration;
 
 /**
- * The database for libraries that elect a leader with a database lock. Their programs take the arguments of {@link Peer},
- * then the JDBC URL and the lease in milliseconds. The holder extends its lock after each third of the lease, as Regente does.
+ * The database for libraries that elect a leader with a database lock. Their programs take the arguments of
+ * {@link Peer}, then the JDBC URL and the lease in milliseconds. The holder of the lock renews it three times per lease
+ * period, as Regente does.
  */
 record LockDatabase(HikariDataSource source, Duration lease) {
     private static final int CONNECTIONS = 2;

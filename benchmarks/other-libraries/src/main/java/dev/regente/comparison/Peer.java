@@ -27,18 +27,23 @@ record Peer(int id, List<String> addresses, String directory, int heartbeatMilli
         return Integer.parseInt(address().substring(address().indexOf(':') + 1));
     }
 
-    /** Reports the leader that this node now knows; 0 for none. */
+    /** Reports the leader that this node now knows, or 0 if it knows none. */
     void reportLeader(int leader) {
         long now = System.nanoTime();
         System.out.println("{\"event\":\"leader\",\"nanos\":" + now + ",\"leader\":" + leader + "}");
     }
 
-    /** Reports that this node has joined the election. For libraries that do not tell followers who leads. */
+    /**
+     * Reports that this node has joined the election. This is needed for libraries that do not tell followers who
+     * leads.
+     */
     void reportJoined() {
         System.out.println("{\"event\":\"joined\",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    /** Reports that this node has become the leader. For libraries that do not tell followers who leads. */
+    /**
+     * Reports that this node has become the leader. This is needed for libraries that do not tell followers who leads.
+     */
     void reportElected() {
         System.out.println("{\"event\":\"leads\",\"nanos\":" + System.nanoTime() + "}");
     }
@@ -48,7 +53,10 @@ record Peer(int id, List<String> addresses, String directory, int heartbeatMilli
         System.out.println("{\"event\":\"revoked\",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    /** Runs until the process is terminated or its parent has exited. Calls {@code leave} first, unless killed. */
+    /**
+     * Blocks until the process is terminated or its parent has exited. {@code leave} runs as a shutdown hook, so it
+     * does not run after SIGKILL.
+     */
     static void run(Runnable leave) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(leave));
         awaitEndOfInput();
@@ -57,7 +65,7 @@ record Peer(int id, List<String> addresses, String directory, int heartbeatMilli
     /** Exits the process when its standard input, a pipe from its parent, is closed. */
     static void awaitEndOfInput() throws IOException {
         while (System.in.read() >= 0) {
-            // ignore the input: only its end matters
+            // Discard the input, because only its end matters.
         }
         System.exit(0);
     }

@@ -9,8 +9,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
 
 /**
- * An instance that counts as the leader while it holds a ShedLock lock, because ShedLock has no leader election. After each
- * third of the lease it extends the lock, or tries to acquire it as a scheduled job would.
+ * An instance that counts as the leader while it holds a ShedLock lock, because ShedLock has no leader election. Three
+ * times per lease period, the instance extends the lock or tries to acquire it as a scheduled job would.
  */
 public final class ShedLockInstance {
     private static final String TABLE =
@@ -28,7 +28,7 @@ public final class ShedLockInstance {
         this.locks = new JdbcLockProvider(database.source());
     }
 
-    /** Arguments: those of {@link LockDatabase}. */
+    /** Runs the instance. It takes the arguments described in {@link LockDatabase}. */
     public static void main(String[] args) throws Exception {
         ShedLockInstance instance = new ShedLockInstance(Peer.of(args), LockDatabase.open(args, TABLE));
         Thread tries = new Thread(instance::run, "tries");

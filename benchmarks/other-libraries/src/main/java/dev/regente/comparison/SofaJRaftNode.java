@@ -14,7 +14,7 @@ import java.nio.file.Path;
 
 /** A SOFAJRaft node that appends no entries and reports the leader of the group. Its log and its vote are on disk. */
 public final class SofaJRaftNode {
-    /** The limit of the random addition to the election timeout; a second by default. */
+    /** The maximum random delay that SOFAJRaft adds to the election timeout. Its default would be one second. */
     private static final int MAX_ELECTION_DELAY_MILLIS = 300;
 
     private SofaJRaftNode() {}
@@ -56,7 +56,7 @@ public final class SofaJRaftNode {
         }
     }
 
-    /** Arguments: those of {@link Peer}. */
+    /** Runs the node. It takes the arguments described in {@link Peer}. */
     public static void main(String[] args) throws Exception {
         Peer self = Peer.of(args);
         Path directory = Files.createDirectories(Path.of(self.directory()));

@@ -14,7 +14,7 @@ public final class SpringIntegrationInstance {
 
     private SpringIntegrationInstance() {}
 
-    /** Arguments: those of {@link LockDatabase}. */
+    /** Runs the candidate. It takes the arguments described in {@link LockDatabase}. */
     public static void main(String[] args) throws Exception {
         Peer self = Peer.of(args);
         LockDatabase database = LockDatabase.open(args, TABLE);

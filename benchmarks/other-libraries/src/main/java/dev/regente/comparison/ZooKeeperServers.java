@@ -6,8 +6,9 @@ import org.apache.curator.test.InstanceSpec;
 import org.apache.curator.test.TestingCluster;
 
 /**
- * Three ZooKeeper servers in one process, for {@link CuratorParticipant}: the measurement kills participants, not these
- * servers. Prints their addresses. The argument is the tick, in milliseconds.
+ * Runs three ZooKeeper servers in one process for {@link CuratorParticipant}, and prints their addresses. One process
+ * is enough, because the benchmark kills only participants. The only argument is ZooKeeper's {@code tickTime} in
+ * milliseconds.
  */
 public final class ZooKeeperServers {
     private static final int SERVERS = 3;

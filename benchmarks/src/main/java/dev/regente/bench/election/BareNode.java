@@ -21,28 +21,30 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A baseline node that shows the minimal cost of a failover in Java on this machine and disk. It performs the same message
- * rounds and disk writes as a real node, on one thread. It has no safety checks, and does not survive a second failure.
+ * A baseline node that shows the minimal cost of a failover in Java on this machine and disk. It performs the same
+ * message rounds and disk writes as a real node, on one thread. It has no safety checks, and does not survive a second
+ * failure.
  *
- * <p>The successor of a leader is the highest other node. When a leader is killed, its successor runs three rounds: a
- * pre-vote, a vote that each node writes to disk, and a confirmation. A leadership transfer skips the pre-vote. A line on
- * standard input or SIGTERM makes a leader transfer its leadership.
+ * <p>The successor of a leader is the remaining node with the highest id. When a leader is killed, its successor runs
+ * three rounds: a pre-vote, a vote that each node writes to disk, and a confirmation. A leadership transfer skips the
+ * pre-vote. A line on standard input or SIGTERM makes a leader transfer its leadership.
  *
- * <p>Arguments: the id of this node, all addresses as {@code 1=host:port,2=...}, the file to write to, milliseconds between the
- * heartbeats of the leader or 0. Prints {@code leader} lines as {@code regente node} does.
+ * <p>Arguments: the id of this node, all addresses as {@code 1=host:port,2=...}, the file to write to, and the leader's
+ * heartbeat interval in milliseconds (0 for no heartbeats). The node prints {@code leader} lines as
+ * {@code regente node} does.
  */
 public final class BareNode {
     private static final int MESSAGE_BYTES = 64;
     private static final int BLOCK_BYTES = 4096;
     private static final long RETRY_NANOS = 50_000_000;
 
-    // kinds of messages
+    // The message types.
     private static final byte HELLO = 0;
     private static final byte LEADER = 1;
     private static final byte TAKE_OVER = 2;
-    private static final byte ASK = 3;
-    private static final byte WRITE = 4;
-    private static final byte ANSWER = 5;
+    private static final byte PING = 3;
+    private static final byte WRITE_AND_REPLY = 4;
+    private static final byte REPLY = 5;
 
     /** The steps of a successor. Each begins when a majority has answered the request of the previous step. */
     private enum Step {
@@ -119,10 +121,13 @@ public final class BareNode {
         }
     }
 
-    /** At its first start each node connects to those with lower numbers; after a restart, to all others. */
+    /**
+     * Connects to the other nodes. At its first start, a node connects only to nodes with lower ids; after a restart,
+     * it connects to all nodes.
+     */
     private void connect(boolean first) throws IOException {
         ServerSocketChannel server = ServerSocketChannel.open();
-        server.bind(address(self));
+        server.bind(addressOf(self));
         server.configureBlocking(false);
         server.register(selector, SelectionKey.OP_ACCEPT);
         for (int peer = 1; peer < ports.length; peer++) {
@@ -137,14 +142,14 @@ public final class BareNode {
         }
     }
 
-    private InetSocketAddress address(int node) {
+    private InetSocketAddress addressOf(int node) {
         return new InetSocketAddress(InetAddress.getLoopbackAddress(), ports[node]);
     }
 
     private SocketChannel connectTo(int peer) {
         while (true) {
             try {
-                return SocketChannel.open(address(peer));
+                return SocketChannel.open(addressOf(peer));
             } catch (IOException e) {
                 LockSupport.parkNanos(RETRY_NANOS); // the peer has not started yet
             }
@@ -163,7 +168,7 @@ public final class BareNode {
             selector.select(this::handleReadyKey, heartbeatMillis);
             if (heartbeatMillis > 0 && leader == self && System.nanoTime() - next >= 0) {
                 next = System.nanoTime() + heartbeatMillis * 1_000_000;
-                sendAll(ASK, 0);
+                broadcast(PING, 0);
             }
             if (transferRequested) {
                 transferRequested = false;
@@ -186,7 +191,7 @@ public final class BareNode {
             int read = read(channel, message);
             while (read > 0) {
                 if (!message.hasRemaining()) {
-                    handle(message.get(0), message.get(1), message.getInt(2), channel);
+                    handleMessage(message.get(0), message.get(1), message.getInt(2), channel);
                     message.clear();
                 }
                 read = read(channel, message);
@@ -216,7 +221,7 @@ public final class BareNode {
         return old == ports.length - 1 ? old - 1 : ports.length - 1;
     }
 
-    private void handle(byte kind, int from, int number, SocketChannel channel) throws IOException {
+    private void handleMessage(byte kind, int from, int number, SocketChannel channel) throws IOException {
         switch (kind) {
             case HELLO -> {
                 peers.put(from, channel);
@@ -226,10 +231,10 @@ public final class BareNode {
             }
             case LEADER -> reportLeader(from);
             case TAKE_OVER -> beginStep(Step.VOTE);
-            case ASK -> send(channel, ANSWER, number);
-            case WRITE -> {
+            case PING -> send(channel, REPLY, number);
+            case WRITE_AND_REPLY -> {
                 writeBlock();
-                send(channel, ANSWER, number);
+                send(channel, REPLY, number);
             }
             default -> {
                 if (number == request && ++answers == (ports.length - 1) / 2 + 1) {
@@ -245,12 +250,12 @@ public final class BareNode {
         answers = 1;
         request++;
         switch (now) {
-            case PRE_VOTE, CONFIRM -> sendAll(ASK, request);
+            case PRE_VOTE, CONFIRM -> broadcast(PING, request);
             case VOTE -> {
                 if (before == Step.PRE_VOTE) {
                     writeBlock(); // this node stores its own vote before it asks its peers for theirs
                 }
-                sendAll(WRITE, request);
+                broadcast(WRITE_AND_REPLY, request);
                 if (before != Step.PRE_VOTE) {
                     writeBlock();
                 }
@@ -260,7 +265,7 @@ public final class BareNode {
     }
 
     private void becomeLeader() throws IOException {
-        sendAll(LEADER, 0);
+        broadcast(LEADER, 0);
         reportLeader(self);
     }
 
@@ -269,7 +274,7 @@ public final class BareNode {
         System.out.println("{\"event\":\"leader\",\"leader\":" + id + ",\"nanos\":" + System.nanoTime() + "}");
     }
 
-    private void sendAll(byte kind, int number) throws IOException {
+    private void broadcast(byte kind, int number) throws IOException {
         for (SocketChannel peer : peers.values()) {
             send(peer, kind, number);
         }
@@ -279,7 +284,8 @@ public final class BareNode {
         ByteBuffer message = ByteBuffer.allocate(MESSAGE_BYTES);
         message.put(0, kind).put(1, (byte) self).putInt(2, number);
         try {
-            peer.write(message); // one write is enough: the message is short, and the peer has read the last one
+            // One write is enough, because the message is short and the peer has read the previous message.
+            peer.write(message);
         } catch (IOException e) {
             return; // the peer has exited; the selector reports that too
         }

@@ -28,8 +28,8 @@ final class ClusterOptions {
     @Mixin
     TimingOptions timing;
 
-    /** Rejects impossible sizes and times. */
-    void check() {
+    /** Throws if a cluster size is out of range or a duration is zero. */
+    void validate() {
         sizes.forEach(nodes -> Measurement.requireBetween("--nodes", nodes, 2, 9));
         if (timing.heartbeat().isZero()
                 || timing.timeout().isZero()
@@ -38,9 +38,12 @@ final class ClusterOptions {
         }
     }
 
-    /** Returns the number of nodes, for a measurement that compares neither sizes nor algorithms. */
+    /**
+     * Returns the number of nodes. Throws if several sizes or algorithms were given, for benchmarks that cannot compare
+     * them.
+     */
     int requireSingleSize() {
-        check();
+        validate();
         if (sizes.size() != 1 || algorithms.size() != 1) {
             throw new IllegalArgumentException(
                     "this benchmark takes only one value for --nodes and one for --algorithm");

@@ -14,7 +14,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "cold",
         header = "Measures how long a new cluster takes to elect a leader.",
-        description = "Starts whole clusters on empty disks and measures how long they take to agree on a leader.")
+        description =
+                "Starts whole clusters with empty data directories and measures how long they take to agree on a leader.")
 public final class ColdStartBench extends Measurement {
     @Mixin
     private ClusterOptions options;
@@ -34,23 +35,24 @@ public final class ColdStartBench extends Measurement {
                 "Cold start",
                 "Milliseconds from the start of the last process until all nodes report the same leader, including the"
                         + " start of launcher and JVM.");
-        report.columns("level | nodes | trials | median | p99 | max | failed");
+        report.beginTable("level | nodes | trials | median | p99 | max | failed");
         boolean passed = true;
         for (String level : options.levels) {
             Timings times = new Timings();
             for (int trial = 0; trial < trials; trial++) {
-                NodeCluster.Command command = programs.viaLauncher(options.algorithms.get(0), level);
-                try (NodeCluster cluster = new NodeCluster(size, newDirectory(), command)) {
+                NodeCluster.Command command = programs.createLauncherCommand(options.algorithms.get(0), level);
+                try (NodeCluster cluster = new NodeCluster(size, createTemporaryDirectory(), command)) {
                     List<Integer> nodes = cluster.processes().ids();
                     if (cluster.awaitLeaders(1, nodes, 0, Duration.ofSeconds(60))) {
-                        times.addNanos(cluster.nanosToAgree(0, nodes, size, cluster.lastStart()));
+                        times.addNanos(cluster.computeNanosToAgree(0, nodes, size, cluster.lastStart()));
                     } else {
                         warn("the nodes did not agree on a leader at safety level " + level + "; "
-                                + cluster.lastOutput());
+                                + cluster.describeLastOutput());
                     }
                 }
             }
-            report.row("%s | %d | %d | %s | %d", level, size, times.size(), times.cells(), trials - times.size());
+            report.addRow(
+                    "%s | %d | %d | %s | %d", level, size, times.size(), times.formatCells(), trials - times.size());
             passed &= times.size() == trials;
         }
         return passed;

@@ -72,7 +72,7 @@ public final class DatabaseBench extends Measurement {
                 "Every few seconds, one fault begins and lasts 0.5 to 4 seconds. *Violations* counts"
                         + " tokens that were issued twice, writes to a guarded table with a stale token, and, at the safety"
                         + " level leased, intervals with two leaders at once.");
-        report.columns("instances | level | faults | leaders elected | guarded writes | violations");
+        report.beginTable("instances | level | faults | leaders elected | guarded writes | violations");
         boolean passed = true;
         for (int size : sizes) {
             for (String level : levels) {
@@ -83,7 +83,7 @@ public final class DatabaseBench extends Measurement {
     }
 
     private boolean run(Report report, int size, String level) throws IOException, InterruptedException {
-        Path directory = newDirectory();
+        Path directory = createTemporaryDirectory();
         LeadHistory history = new LeadHistory();
         Map<Integer, Integer> starts = new ConcurrentHashMap<>();
         Map<Fault, Integer> faults = new TreeMap<>();
@@ -101,22 +101,22 @@ public final class DatabaseBench extends Measurement {
             Random random = new Random(seed);
             long end = System.nanoTime() + (long) (minutes * 60e9);
             while (System.nanoTime() < end) {
-                Pause.millis(1_000 + random.nextInt(4_000));
+                Pause.sleepMillis(1_000 + random.nextInt(4_000));
                 Fault fault = Fault.values()[random.nextInt(Fault.values().length)];
                 faults.merge(fault, 1, Integer::sum);
-                // most faults hit the leader, because faults of followers change little
+                // Most faults target the leader, because a fault of a follower has little effect.
                 String leader = history.lastLeader();
                 int victim = leader.isEmpty() || random.nextInt(4) == 0
                         ? 1 + random.nextInt(size)
                         : Integer.parseInt(leader.substring(0, leader.indexOf('.')));
                 inject(fault, victim, 500 + random.nextInt(3_500), database, instances);
             }
-            Pause.millis(3 * lease);
+            Pause.sleepMillis(3 * lease);
             long writes = database.queryNumber("SELECT COUNT(*) FROM " + DatabaseNode.WORK_TABLE);
             long staleWrites = database.queryNumber(COUNT_STALE_WRITES);
-            List<String> violations = history.violations(level.equals("leased"));
+            List<String> violations = history.findViolations(level.equals("leased"));
             violations.forEach(this::warn);
-            report.row(
+            report.addRow(
                     "%d | %s | %s | %d | %d | %d",
                     size,
                     level,
@@ -137,7 +137,7 @@ public final class DatabaseBench extends Measurement {
             if (System.nanoTime() - end > 0) {
                 throw new IOException("no instance became the leader within three minutes");
             }
-            Pause.millis(100);
+            Pause.sleepMillis(100);
         }
     }
 
@@ -155,17 +155,17 @@ public final class DatabaseBench extends Measurement {
         switch (fault) {
             case KILL -> {
                 instances.kill(victim);
-                Pause.millis(millis);
+                Pause.sleepMillis(millis);
                 instances.start(victim);
             }
             case PAUSE -> {
                 instances.pause(victim);
-                Pause.millis(millis);
+                Pause.sleepMillis(millis);
                 instances.resume(victim);
             }
             case CUT -> {
                 instances.tell(victim, DatabaseNode.CUT);
-                Pause.millis(millis);
+                Pause.sleepMillis(millis);
                 instances.tell(victim, DatabaseNode.JOIN);
             }
             case NO_FREE_CONNECTION -> instances.tell(victim, DatabaseNode.BUSY);
@@ -175,8 +175,8 @@ public final class DatabaseBench extends Measurement {
             case RESTART -> database.restart(millis);
         }
         if (fault == Fault.REFUSED_CONNECTIONS || fault == Fault.FULL_DISK || fault == Fault.READ_ONLY) {
-            Pause.millis(millis);
-            database.repair();
+            Pause.sleepMillis(millis);
+            database.undoFaults();
         }
     }
 }

@@ -26,13 +26,14 @@ import java.util.Locale;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A process of {@link DatabaseBench}, which shares only a database with the others. It polls whether it is the leader, and
- * prints {@code lead TOKEN FROM UNTIL} for each interval in which it was. As the leader it writes its token to a guarded table.
+ * One of the processes that {@link DatabaseBench} starts. The processes share only a database. Each process polls
+ * whether it is the leader, and prints {@code lead TOKEN FROM UNTIL} for each interval in which it was the leader. As
+ * the leader it writes its token to a table that rejects stale fencing tokens.
  *
  * <p>Arguments: the JDBC URL of the database, the safety level, and the lease in milliseconds.
  */
 public final class DatabaseNode {
-    /** The table with the tokens of all writes, in their order. */
+    /** The table that stores the fencing token of each write, in the order of the writes. */
     static final String WORK_TABLE = "bench_work";
 
     /** The command that cuts the connections with the other instances. */
@@ -119,7 +120,7 @@ public final class DatabaseNode {
                     GUARD.inTransaction(database, lead.token(), connection -> insertToken(connection, lead.token()));
                 }
             } catch (SQLException | StaleTokenException | IllegalStateException e) {
-                // the database has a fault, or another instance leads
+                // The database has a fault or another instance is the leader, so wait and try again.
                 LockSupport.parkNanos(10 * POLL_NANOS);
             }
             LockSupport.parkNanos(10 * POLL_NANOS);
@@ -141,7 +142,7 @@ public final class DatabaseNode {
                 return;
             } catch (ElectionStartException e) {
                 System.out.println("the election did not start; retrying: " + e.getMessage());
-                Pause.millis(200);
+                Pause.sleepMillis(200);
             }
         }
     }
@@ -170,7 +171,7 @@ public final class DatabaseNode {
             for (int i = 0; i < CONNECTIONS; i++) {
                 taken.add(database.getConnection());
             }
-            Pause.millis(BUSY_MILLIS);
+            Pause.sleepMillis(BUSY_MILLIS);
         } catch (SQLException e) {
             System.out.println("could borrow only " + taken.size() + " of the pool's connections: " + e.getMessage());
         } finally {

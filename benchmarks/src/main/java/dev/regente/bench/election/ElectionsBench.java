@@ -50,7 +50,7 @@ public final class ElectionsBench extends Measurement {
             description = "How long the idle cost is measured (20s).")
     private Duration window;
 
-    /** The cost of an idle node with this number of elections. */
+    /** The cost of an idle node that takes part in {@code count} elections. */
     private record Cost(String level, int count, ProcessCost.Mean mean) {}
 
     @Override
@@ -66,29 +66,30 @@ public final class ElectionsBench extends Measurement {
                         + " resident memory. The processes are new; their cost falls as they warm up (see `bench rest`)."
                         + " Then the node that leads most elections is killed. The other columns are the milliseconds until"
                         + " the survivors agree on new leaders for *half* of its elections, and for *all* of them.");
-        report.columns("level | nodes | elections | CPU ms/s | bytes/s | resident MiB | trials"
+        report.beginTable("level | nodes | elections | CPU ms/s | bytes/s | resident MiB | trials"
                 + " | half: median | p99 | max | all: median | p99 | max");
         boolean passed = true;
         List<Cost> costs = new ArrayList<>();
         for (String level : options.levels) {
             for (int count : counts) {
-                NodeCluster.Command command = programs.manyElections(options.algorithms.get(0), level, count);
-                try (NodeCluster cluster = new NodeCluster(size, newDirectory(), command)) {
+                NodeCluster.Command command =
+                        programs.createManyElectionsCommand(options.algorithms.get(0), level, count);
+                try (NodeCluster cluster = new NodeCluster(size, createTemporaryDirectory(), command)) {
                     awaitAgreement(cluster, count, 0);
-                    Pause.millis(warm.toMillis());
-                    List<ProcessCost> before = cluster.costs();
-                    Pause.millis(window.toMillis());
-                    ProcessCost.Mean cost = ProcessCost.mean(before, cluster.costs());
+                    Pause.sleepMillis(warm.toMillis());
+                    List<ProcessCost> before = cluster.measureCosts();
+                    Pause.sleepMillis(window.toMillis());
+                    ProcessCost.Mean cost = ProcessCost.computeMean(before, cluster.measureCosts());
                     costs.add(new Cost(level, count, cost));
                     Timings half = new Timings();
                     Timings all = new Timings();
                     while (all.size() < trials
                             && awaitAgreement(cluster, count, 0)
                             && runTrial(cluster, count, half, all)) {
-                        // the trial in the condition adds its time to the results
+                        // The loop condition runs each trial, which adds its times to the results.
                     }
                     passed &= all.size() == trials;
-                    report.row(
+                    report.addRow(
                             "%s | %d | %d | %.2f | %.0f | %.1f | %d | %s | %s",
                             level,
                             size,
@@ -97,8 +98,8 @@ public final class ElectionsBench extends Measurement {
                             cost.bytes(),
                             cost.residentMib(),
                             all.size(),
-                            half.cells(),
-                            all.cells());
+                            half.formatCells(),
+                            all.formatCells());
                 }
             }
         }
@@ -109,13 +110,13 @@ public final class ElectionsBench extends Measurement {
     }
 
     private void reportCostPerElection(Report report, List<Cost> costs) {
-        report.line("\nCost of each additional election for an idle node, from the smallest to the largest number:");
-        report.columns("level | CPU µs/s | bytes/s | KiB");
+        report.addLine("\nCost of each additional election for an idle node, from the smallest to the largest number:");
+        report.beginTable("level | CPU µs/s | bytes/s | KiB");
         for (int i = 0; i < costs.size(); i += counts.size()) {
             Cost smallest = costs.get(i);
             Cost largest = costs.get(i + counts.size() - 1);
             double additionalElections = largest.count() - smallest.count();
-            report.row(
+            report.addRow(
                     "%s | %.1f | %.2f | %.1f",
                     smallest.level(),
                     (largest.mean().cpuMillis() - smallest.mean().cpuMillis()) * 1000 / additionalElections,
@@ -127,12 +128,12 @@ public final class ElectionsBench extends Measurement {
     /** Kills the node that leads most elections. Returns false if the others did not agree on new leaders. */
     private boolean runTrial(NodeCluster cluster, int count, Timings half, Timings all)
             throws InterruptedException, IOException {
-        Pause.millis(2_000);
+        Pause.sleepMillis(2_000);
         int victim = cluster.processes().ids().stream()
                 .max(Comparator.comparingInt(
-                        node -> electionsLedBy(cluster, count, node).size()))
+                        node -> findElectionsLedBy(cluster, count, node).size()))
                 .orElseThrow();
-        List<Integer> led = electionsLedBy(cluster, count, victim);
+        List<Integer> led = findElectionsLedBy(cluster, count, victim);
         long before = System.nanoTime();
         cluster.processes().kill(victim);
         if (!awaitAgreement(cluster, count, victim)) {
@@ -140,16 +141,17 @@ public final class ElectionsBench extends Measurement {
         }
         List<Integer> survivors = cluster.nodesExcept(victim);
         Timings each = new Timings();
-        led.forEach(election -> each.addNanos(cluster.nanosToAgree(election, survivors, survivors.size(), before)));
+        led.forEach(
+                election -> each.addNanos(cluster.computeNanosToAgree(election, survivors, survivors.size(), before)));
         half.add(each.quantile(0.5));
         all.add(each.quantile(1));
         cluster.processes().start(victim);
         return true;
     }
 
-    private static List<Integer> electionsLedBy(NodeCluster cluster, int count, int node) {
+    private static List<Integer> findElectionsLedBy(NodeCluster cluster, int count, int node) {
         return IntStream.range(0, count)
-                .filter(election -> cluster.leader(election, node) == node)
+                .filter(election -> cluster.lastReportedLeader(election, node) == node)
                 .boxed()
                 .toList();
     }
@@ -158,7 +160,7 @@ public final class ElectionsBench extends Measurement {
     private boolean awaitAgreement(NodeCluster cluster, int count, int except) throws InterruptedException {
         boolean agree = cluster.awaitLeaders(count, cluster.nodesExcept(except), except, Duration.ofMinutes(2));
         if (!agree) {
-            warn("the nodes did not agree on the leaders of all elections; " + cluster.lastOutput());
+            warn("the nodes did not agree on the leaders of all elections; " + cluster.describeLastOutput());
         }
         return agree;
     }

@@ -29,7 +29,7 @@ import java.util.concurrent.CountDownLatch;
  * not match the ids of the processes.
  */
 public final class EmbeddedNode {
-    /** The argument for one election without a name, in place of a number of named elections. */
+    /** The value of the "number of named elections" argument that selects a single unnamed election. */
     static final int ONE_ELECTION = 0;
 
     /** The URL prefix that selects the Kubernetes Leases of {@code KUBECONFIG}. The path of a shared key may follow. */
@@ -41,12 +41,12 @@ public final class EmbeddedNode {
 
     /** Runs until it is killed. */
     public static void main(String[] args) throws ElectionStartException, InterruptedException {
-        ElectionBuilder builder = builder(args[0], args[1], args[2])
+        ElectionBuilder builder = createBuilder(args[0], args[1], args[2])
                 .algorithm(Algorithm.valueOf(args[3].toUpperCase(Locale.ROOT)))
                 .safety(Safety.valueOf(args[4].toUpperCase(Locale.ROOT)))
-                .heartbeat(millis(args[6]))
-                .timeout(millis(args[7]))
-                .lease(millis(args[8]));
+                .heartbeat(parseMillis(args[6]))
+                .timeout(parseMillis(args[7]))
+                .lease(parseMillis(args[8]));
         int elections = Integer.parseInt(args[5]);
         if (elections == ONE_ELECTION) {
             boolean usesLeaseStore = args[1].startsWith(DATABASE) || args[1].startsWith(KUBERNETES);
@@ -74,7 +74,7 @@ public final class EmbeddedNode {
         new CountDownLatch(1).await();
     }
 
-    private static ElectionBuilder builder(String id, String peers, String data) {
+    private static ElectionBuilder createBuilder(String id, String peers, String data) {
         if (peers.startsWith(KUBERNETES)) {
             String key = peers.substring(KUBERNETES.length());
             return Election.builder(data)
@@ -96,7 +96,7 @@ public final class EmbeddedNode {
                 .bind("127.0.0.1:0");
     }
 
-    private static Duration millis(String text) {
+    private static Duration parseMillis(String text) {
         return Duration.ofMillis(Long.parseLong(text));
     }
 

@@ -86,13 +86,13 @@ public final class FailoverBench extends Measurement {
         if (withDatabase || withKubernetes) {
             StoreFailover failover = new StoreFailover(programs, modes, libraries, trials, this::createTrials);
             return withDatabase
-                    ? failover.measureWithDatabase(report, newDirectory())
-                    : KubernetesFailover.measure(failover, report, newDirectory());
+                    ? failover.measureWithDatabase(report, createTemporaryDirectory())
+                    : KubernetesFailover.measure(failover, report, createTemporaryDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
             String title = libraries.isEmpty() ? "Failover" : "Failover compared with other libraries";
-            report.begin(title, OtherLibraries.preparation(libraries), explanation());
-            report.columns("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
+            report.begin(title, OtherLibraries.buildInstruction(libraries), buildExplanation());
+            report.beginTable("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
                     + " | all: median | p99 | max | changed again within 0.5 s | failed");
             List<List<FailoverTrials>> groups = createGroups(programs, others);
             for (List<FailoverTrials> group : groups) {
@@ -100,18 +100,20 @@ public final class FailoverBench extends Measurement {
             }
             reportComparison(report, groups, ownProgram != null);
             reportPausedLeaders(report, groups);
-            groups.stream().flatMap(List::stream).forEach(each -> each.slow.report(report, each.kind, each.all));
+            groups.stream()
+                    .flatMap(List::stream)
+                    .forEach(each -> each.slow.reportOutliers(report, each.kind, each.all));
             return groups.stream()
                     .filter(group -> !libraries.contains(group.get(0).kind.program()))
-                    .allMatch(group -> group.stream().allMatch(each -> each.passed(trials)));
+                    .allMatch(group -> group.stream().allMatch(each -> each.hasPassed(trials)));
         }
     }
 
     /**
-     * Returns the text above the first table. A comparison with other libraries explains leadership transfers and bare
-     * programs only if it measures them.
+     * Returns the text above the first table. A comparison with other libraries explains leadership transfers and the
+     * baseline programs ({@link BareNode}) only if they are measured.
      */
-    private String explanation() {
+    private String buildExplanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");
         boolean bare = libraries.isEmpty() || floor || modes.contains("floor");
         return "Milliseconds from the signal" + (handOffs ? " or request" : "")
@@ -125,7 +127,7 @@ public final class FailoverBench extends Measurement {
     }
 
     private void validateOptions() {
-        options.check();
+        options.validate();
         if (withDatabase && withKubernetes) {
             throw new IllegalArgumentException("give --database or --kubernetes, not both");
         }
@@ -146,7 +148,7 @@ public final class FailoverBench extends Measurement {
         }
     }
 
-    /** Returns all trials to run. Those that are compared with each other are in one group. */
+    /** Returns all trials to run. Trials whose results are compared with each other form one group. */
     private List<List<FailoverTrials>> createGroups(NodePrograms programs, OtherLibraries others) throws IOException {
         List<String> failures = new ArrayList<>(modes);
         failures.remove("floor");
@@ -156,7 +158,8 @@ public final class FailoverBench extends Measurement {
         List<List<FailoverTrials>> groups = new ArrayList<>();
         for (int nodes : options.sizes) {
             if (modes.contains("floor")) {
-                groups.add(List.of(createTrials("bully" + BARE, "-", nodes, "hand-off", programs.bare(false))));
+                groups.add(List.of(
+                        createTrials("bully" + BARE, "-", nodes, "hand-off", programs.createBareNodeCommand(false))));
             }
             for (String failure : failures) {
                 for (String algorithm : options.algorithms) {
@@ -165,7 +168,7 @@ public final class FailoverBench extends Measurement {
                     }
                 }
                 for (String library : failure.equals("hand-off") ? List.<String>of() : libraries) {
-                    groups.add(List.of(createTrials(library, "-", nodes, failure, others.node(library))));
+                    groups.add(List.of(createTrials(library, "-", nodes, failure, others.prepareNodeCommand(library))));
                 }
             }
         }
@@ -177,19 +180,20 @@ public final class FailoverBench extends Measurement {
         List<FailoverTrials> group = new ArrayList<>();
         NodeCluster.Command node =
                 switch (failure) {
-                    case "pause" -> programs.node(algorithm, level, "--probe", "1ms");
-                    case "hand-off" -> programs.node(algorithm, level, "--commands");
-                    default -> programs.node(algorithm, level);
+                    case "pause" -> programs.createNodeCommand(algorithm, level, "--probe", "1ms");
+                    case "hand-off" -> programs.createNodeCommand(algorithm, level, "--commands");
+                    default -> programs.createNodeCommand(algorithm, level);
                 };
         group.add(createTrials(algorithm, level, nodes, failure, node));
         if (embedded && (failure.equals("kill") || failure.equals("stop"))) {
-            group.add(createTrials(algorithm + EMBEDDED, level, nodes, failure, programs.embedded(algorithm, level)));
+            group.add(createTrials(
+                    algorithm + EMBEDDED, level, nodes, failure, programs.createEmbeddedCommand(algorithm, level)));
         }
         if (ownProgram != null && (failure.equals("kill") || failure.equals("stop"))) {
-            group.add(createTrials(OWN, "-", nodes, failure, NodePrograms.userProgram(ownProgram)));
+            group.add(createTrials(OWN, "-", nodes, failure, NodePrograms.createUserCommand(ownProgram)));
         }
         if (floor && !failure.equals("pause")) {
-            group.add(createTrials(algorithm + BARE, "-", nodes, failure, programs.bare(false)));
+            group.add(createTrials(algorithm + BARE, "-", nodes, failure, programs.createBareNodeCommand(false)));
         }
         return group;
     }
@@ -200,7 +204,8 @@ public final class FailoverBench extends Measurement {
     }
 
     private FailoverTrials createTrials(FailoverTrials.Kind kind, NodeCluster.Command command) {
-        return new FailoverTrials(kind, seed, () -> new NodeCluster(kind.nodes(), newDirectory(), command), this::warn);
+        return new FailoverTrials(
+                kind, seed, () -> new NodeCluster(kind.nodes(), createTemporaryDirectory(), command), this::warn);
     }
 
     /** Alternates the trials of a group, so that a temporary slowdown of the machine affects all of them alike. */
@@ -214,12 +219,12 @@ public final class FailoverBench extends Measurement {
         } finally {
             group.forEach(FailoverTrials::close);
         }
-        group.forEach(each -> report.row(
+        group.forEach(each -> report.addRow(
                 "%s | %d | %s | %s | %d | %d",
-                each.kind.cells(),
+                each.kind.formatCells(),
                 each.all.size(),
-                each.majority.cells(),
-                each.all.cells(),
+                each.majority.formatCells(),
+                each.all.formatCells(),
                 each.changedAgain,
                 each.failed));
     }
@@ -228,22 +233,25 @@ public final class FailoverBench extends Measurement {
         if (groups.stream().allMatch(group -> group.size() == 1)) {
             return;
         }
-        report.line("\nMedian milliseconds until all nodes agree, and the ratio (x) of each to the bare programs.");
-        report.columns(
+        report.addLine("\nMedian milliseconds until all nodes agree, and the ratio (x) of each to the bare programs.");
+        report.beginTable(
                 "algorithm | level | nodes | failure | bare programs | Regente | x | embedded, no JVM options | x"
                         + (withOwn ? " | own program | x" : ""));
         for (List<FailoverTrials> group : groups) {
-            double bare = medianOf(group, BARE);
-            String cells = cell(bare) + " | " + timeAndRatioCells(medianOf(group.subList(0, 1), ""), bare);
-            String own = withOwn ? " | " + timeAndRatioCells(medianOf(group, OWN), bare) : "";
-            report.row(
+            double bare = findMedian(group, BARE);
+            String cells = formatCell(bare) + " | " + formatTimeAndRatio(findMedian(group.subList(0, 1), ""), bare);
+            String own = withOwn ? " | " + formatTimeAndRatio(findMedian(group, OWN), bare) : "";
+            report.addRow(
                     "%s | %s | %s%s",
-                    group.get(0).kind.cells(), cells, timeAndRatioCells(medianOf(group, EMBEDDED), bare), own);
+                    group.get(0).kind.formatCells(), cells, formatTimeAndRatio(findMedian(group, EMBEDDED), bare), own);
         }
     }
 
-    /** Returns the median time of the program whose name ends with {@code suffix}; NaN if none was measured. */
-    private static double medianOf(List<FailoverTrials> group, String suffix) {
+    /**
+     * Returns the median time of the program whose name ends with {@code suffix}, or NaN if no such program was
+     * measured.
+     */
+    private static double findMedian(List<FailoverTrials> group, String suffix) {
         return group.stream()
                 .filter(each -> each.kind.program().endsWith(suffix) && each.all.size() > 0)
                 .mapToDouble(each -> each.all.quantile(0.5))
@@ -251,11 +259,11 @@ public final class FailoverBench extends Measurement {
                 .orElse(Double.NaN);
     }
 
-    private static String timeAndRatioCells(double millis, double bare) {
-        return cell(millis) + " | " + cell(millis / bare);
+    private static String formatTimeAndRatio(double millis, double bare) {
+        return formatCell(millis) + " | " + formatCell(millis / bare);
     }
 
-    private static String cell(double value) {
+    private static String formatCell(double value) {
         return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%.1f", value);
     }
 
@@ -265,18 +273,18 @@ public final class FailoverBench extends Measurement {
                 .filter(each -> each.stepDownTimes.size() > 0)
                 .toList();
         if (!paused.isEmpty()) {
-            report.line(
+            report.addLine(
                     "\nAfter the pause: milliseconds until the old leader reported that it no longer leads, and the results of"
                             + " its first `isLeader()`.");
-            report.columns(
+            report.beginTable(
                     "algorithm | level | nodes | trials | median | p99 | max | isLeader() results | wrongly true");
-            paused.forEach(each -> report.row(
+            paused.forEach(each -> report.addRow(
                     "%s | %s | %d | %d | %s | %d | %d",
                     each.kind.program(),
                     each.kind.level(),
                     each.kind.nodes(),
                     each.stepDownTimes.size(),
-                    each.stepDownTimes.cells(),
+                    each.stepDownTimes.formatCells(),
                     each.probeResults,
                     each.wrongProbeResults));
         }

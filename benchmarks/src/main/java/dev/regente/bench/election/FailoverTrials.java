@@ -23,7 +23,7 @@ final class FailoverTrials implements AutoCloseable {
      *
      * @param program the program that the nodes run
      * @param level the safety level; {@code -} for programs that have none
-     * @param failure kill, pause, stop or hand-off
+     * @param failure how the leader is removed: kill, pause, stop or hand-off
      */
     record Kind(String program, String level, int nodes, String failure) {
         boolean hasLevel() {
@@ -31,7 +31,7 @@ final class FailoverTrials implements AutoCloseable {
         }
 
         /** Returns the table cells that identify this kind. */
-        String cells() {
+        String formatCells() {
             return program + " | " + level + " | " + nodes + " | " + failure;
         }
     }
@@ -43,18 +43,21 @@ final class FailoverTrials implements AutoCloseable {
 
     final Kind kind;
 
-    /** Times until a majority of the running nodes, and then all of them, had last reported the same new leader. */
+    /**
+     * The times until a majority of the running nodes reported the same new leader. {@link #all} holds the times until
+     * all running nodes did.
+     */
     final Timings majority = new Timings();
 
     final Timings all = new Timings();
 
-    /** The slowest failovers, with what the nodes reported. */
+    /** The slowest failovers, with the events that the nodes reported during them. */
     final SlowTrials slow = new SlowTrials();
 
     /** Times until a resumed leader reported that it no longer leads. */
     final Timings stepDownTimes = new Timings();
 
-    /** Trials after which a node reported yet another leader within half a second. */
+    /** The number of trials after which a node reported yet another leader within half a second. */
     int changedAgain;
 
     /** The number of trials in which no new leader was elected within the time limit. */
@@ -91,24 +94,30 @@ final class FailoverTrials implements AutoCloseable {
                 failed++;
                 warn.accept("a trial of " + kind.program() + (kind.hasLevel() ? " at level " + kind.level() : "")
                         + " failed; "
-                        + cluster.lastOutput());
+                        + cluster.describeLastOutput());
                 close();
             }
         }
     }
 
-    /** Returns how much a counter grows in a minute in which nothing fails. Call it before the first trial. */
+    /**
+     * Starts the cluster and measures how much a counter grows per minute while nothing fails. Call this method before
+     * the first trial.
+     */
     double measureIdleRatePerMinute(LongSupplier counter) throws IOException, InterruptedException {
         cluster = clusterFactory.create();
         cluster.awaitLeaders(1, cluster.processes().ids(), 0, TIMEOUT);
-        Pause.millis(SETTLING_TIME.toMillis());
+        Pause.sleepMillis(SETTLING_TIME.toMillis());
         long before = counter.getAsLong();
-        Pause.millis(IDLE_WINDOW.toMillis());
+        Pause.sleepMillis(IDLE_WINDOW.toMillis());
         return (counter.getAsLong() - before) * 60.0 / IDLE_WINDOW.toSeconds();
     }
 
-    /** Whether {@code trials} trials succeeded, none failed, and no leased leader wrongly said that it still leads. */
-    boolean passed(int trials) {
+    /**
+     * Returns whether {@code trials} trials succeeded and none failed. At the safety level "leased", no resumed leader
+     * may have claimed that it still leads.
+     */
+    boolean hasPassed(int trials) {
         return failed == 0
                 && all.size() == trials
                 && (wrongProbeResults == 0 || !kind.level().equals("leased"));
@@ -128,17 +137,17 @@ final class FailoverTrials implements AutoCloseable {
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
-        Pause.millis(600 + waits.nextInt(800));
+        Pause.sleepMillis(600 + waits.nextInt(800));
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
-        int old = cluster.leader(0, 1);
+        int old = cluster.lastReportedLeader(0, 1);
         if (all.size() == 0 && nodes.process(old).descendants().findAny().isPresent()) {
             throw new IllegalArgumentException("the command of " + kind.program()
                     + " runs the node in a child process, which signals would not reach. If it is a script, start the node with"
                     + " exec");
         }
-        slow.begin();
+        slow.onTrialStarted();
         long before = System.nanoTime();
         switch (kind.failure()) {
             case "kill" -> nodes.kill(old);
@@ -150,19 +159,19 @@ final class FailoverTrials implements AutoCloseable {
         if (!cluster.awaitLeaders(1, remaining, old, TIMEOUT)) {
             return false;
         }
-        int next = cluster.leader(0, remaining.get(0));
-        majority.addNanos(cluster.nanosToAgree(0, remaining, remaining.size() / 2 + 1, before));
-        long untilAll = cluster.nanosToAgree(0, remaining, remaining.size(), before);
+        int next = cluster.lastReportedLeader(0, remaining.get(0));
+        majority.addNanos(cluster.computeNanosToAgree(0, remaining, remaining.size() / 2 + 1, before));
+        long untilAll = cluster.computeNanosToAgree(0, remaining, remaining.size(), before);
         all.addNanos(untilAll);
-        slow.end(untilAll / 1e6, cluster.eventsSince(before));
-        Pause.millis(500);
-        changedAgain += remaining.stream().allMatch(node -> cluster.leader(0, node) == next) ? 0 : 1;
+        slow.onTrialFinished(untilAll / 1e6, cluster.formatEventsSince(before));
+        Pause.sleepMillis(500);
+        changedAgain += remaining.stream().allMatch(node -> cluster.lastReportedLeader(0, node) == next) ? 0 : 1;
         if (kind.failure().equals("hand-off")) {
             return true;
         }
         if (kind.failure().equals("pause")) {
             if (kind.hasLevel()) {
-                return resume(old);
+                return resumeAndMeasureStepDown(old);
             }
             nodes.kill(old); // how other libraries treat a resumed leader is not measured
         }
@@ -171,30 +180,33 @@ final class FailoverTrials implements AutoCloseable {
         return true;
     }
 
-    private boolean resume(int old) throws IOException, InterruptedException {
+    private boolean resumeAndMeasureStepDown(int old) throws IOException, InterruptedException {
         long before = System.nanoTime();
         cluster.processes().resume(old);
         if (!cluster.await(() -> nanosUntilStepDown(old, before) >= 0, Duration.ofSeconds(20))) {
             return false;
         }
         stepDownTimes.addNanos(nanosUntilStepDown(old, before));
-        // the node prints the result of isLeader() on another thread, so it may come later
-        cluster.await(() -> firstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
-        firstProbeResult(old, before).ifPresent(answer -> {
+        // The node prints the result of isLeader() on another thread, so the result may arrive later.
+        cluster.await(() -> findFirstProbeResult(old, before).isPresent(), Duration.ofSeconds(2));
+        findFirstProbeResult(old, before).ifPresent(answer -> {
             probeResults++;
             wrongProbeResults += answer.leader() == old ? 1 : 0;
         });
         return true;
     }
 
-    /** Returns how long after {@code since} the old leader reported that it no longer leads; negative if it has not yet. */
+    /**
+     * Returns how long after {@code since} the old leader reported that it no longer leads, or -1 if it has not
+     * reported that yet.
+     */
     private long nanosUntilStepDown(int old, long since) {
         return cluster.findFirstReport(0, old, since, report -> report.leader() != old)
                 .map(report -> report.nanos() - since)
                 .orElse(-1L);
     }
 
-    private Optional<NodeCluster.Report> firstProbeResult(int old, long since) {
+    private Optional<NodeCluster.Report> findFirstProbeResult(int old, long since) {
         return cluster.findFirstReport(NodeCluster.FIRST_PROBE, old, since, any -> true);
     }
 }

@@ -44,9 +44,9 @@ public final class IdleBench extends Measurement {
             description = "How long the cost is measured (60s).")
     private Duration window;
 
-    /** A JVM that does nothing: the cost of a process without any of our code. */
-    static final class Idle {
-        private Idle() {}
+    /** A program that does nothing. It shows the cost of a JVM without any of Regente's code. */
+    static final class IdleProcess {
+        private IdleProcess() {}
 
         public static void main(String[] args) throws InterruptedException {
             new CountDownLatch(1).await();
@@ -64,35 +64,37 @@ public final class IdleBench extends Measurement {
         Map<String, NodeCluster> groups = new LinkedHashMap<>();
         try {
             for (String level : options.levels) {
-                NodeCluster.Command command = programs.node(options.algorithms.get(0), level);
-                groups.put(level, new NodeCluster(size, newDirectory(), command));
+                NodeCluster.Command command = programs.createNodeCommand(options.algorithms.get(0), level);
+                groups.put(level, new NodeCluster(size, createTemporaryDirectory(), command));
             }
-            groups.put(BARE, new NodeCluster(size, newDirectory(), programs.bare(true)));
+            groups.put(BARE, new NodeCluster(size, createTemporaryDirectory(), programs.createBareNodeCommand(true)));
             for (NodeCluster group : groups.values()) {
                 if (!group.awaitLeaders(1, group.processes().ids(), 0, Duration.ofSeconds(60))) {
-                    warn("the nodes did not agree on a leader; " + group.lastOutput());
+                    warn("the nodes did not agree on a leader; " + group.describeLastOutput());
                     return false;
                 }
             }
-            groups.put(IDLE, new NodeCluster(1, newDirectory(), programs.mainClass(Idle.class)));
-            Pause.millis(warm.toMillis());
+            groups.put(
+                    IDLE,
+                    new NodeCluster(1, createTemporaryDirectory(), programs.createMainClassCommand(IdleProcess.class)));
+            Pause.sleepMillis(warm.toMillis());
             Map<String, List<ProcessCost>> before = new LinkedHashMap<>();
-            groups.forEach((name, group) -> before.put(name, group.costs()));
-            Pause.millis(window.toMillis());
+            groups.forEach((name, group) -> before.put(name, group.measureCosts()));
+            Pause.sleepMillis(window.toMillis());
             Map<String, List<ProcessCost>> after = new LinkedHashMap<>();
-            groups.forEach((name, group) -> after.put(name, group.costs()));
-            report.columns("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"
+            groups.forEach((name, group) -> after.put(name, group.measureCosts()));
+            report.beginTable("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"
                     + " | resident MiB | to idle JVM | threads");
-            ProcessCost.Mean bare = ProcessCost.mean(before.get(BARE), after.get(BARE));
-            ProcessCost.Mean idle = ProcessCost.mean(before.get(IDLE), after.get(IDLE));
+            ProcessCost.Mean bare = ProcessCost.computeMean(before.get(BARE), after.get(BARE));
+            ProcessCost.Mean idle = ProcessCost.computeMean(before.get(IDLE), after.get(IDLE));
             groups.forEach((name, group) -> {
-                ProcessCost.Mean all = ProcessCost.mean(before.get(name), after.get(name));
-                report.row(
+                ProcessCost.Mean all = ProcessCost.computeMean(before.get(name), after.get(name));
+                report.addRow(
                         "%s | %d | %.2f | %s | %.2f | %.2f | %.1f | %.2f | %.0f",
                         name,
                         before.get(name).size(),
                         all.cpuMillis(),
-                        cpuCellsByRole(group.leader(0, 1), before.get(name), after.get(name)),
+                        formatCpuCellsByRole(group.lastReportedLeader(0, 1), before.get(name), after.get(name)),
                         all.cpuMillis() / bare.cpuMillis(),
                         all.cpuMillis() / idle.cpuMillis(),
                         all.residentMib(),
@@ -105,16 +107,16 @@ public final class IdleBench extends Measurement {
         }
     }
 
-    /** Returns the processor time of the leader and of the followers, as cells. */
-    private static String cpuCellsByRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
+    /** Returns the processor time of the leader and of the followers as two table cells. */
+    private static String formatCpuCellsByRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
         if (leader == 0) {
             return "- | -";
         }
         List<ProcessCost> others = new ArrayList<>(before);
         List<ProcessCost> othersAfter = new ArrayList<>(after);
         ProcessCost.Mean leads =
-                ProcessCost.mean(List.of(others.remove(leader - 1)), List.of(othersAfter.remove(leader - 1)));
-        double follow = ProcessCost.mean(others, othersAfter).cpuMillis();
+                ProcessCost.computeMean(List.of(others.remove(leader - 1)), List.of(othersAfter.remove(leader - 1)));
+        double follow = ProcessCost.computeMean(others, othersAfter).cpuMillis();
         return String.format(Locale.ROOT, "%.2f | %.2f", leads.cpuMillis(), follow);
     }
 }

@@ -30,7 +30,7 @@ final class LeadHistory {
         leads.add(lead);
     }
 
-    /** Returns the process that led last; empty if none did. */
+    /** Returns the process that was the leader most recently, or an empty string if no process has led. */
     synchronized String lastLeader() {
         return leads.isEmpty() ? "" : leads.get(leads.size() - 1).process();
     }
@@ -45,7 +45,7 @@ final class LeadHistory {
      *
      * @param oneAtATime whether overlapping intervals of two processes are a violation
      */
-    synchronized List<String> violations(boolean oneAtATime) {
+    synchronized List<String> findViolations(boolean oneAtATime) {
         List<String> all = new ArrayList<>(violations);
         if (oneAtATime) {
             List<Lead> sorted = new ArrayList<>(leads);

@@ -41,7 +41,7 @@ final class NodeCluster implements AutoCloseable {
     /**
      * A node's report of the leader.
      *
-     * @param leader 0 for none
+     * @param leader the id of the leader, or 0 if the node knows none
      * @param nanos the time on the monotonic clock, which all processes of a machine share
      */
     record Report(int node, int leader, long nanos) {}
@@ -98,7 +98,7 @@ final class NodeCluster implements AutoCloseable {
             election = FIRST_PROBE;
             leader = event.path("isLeader").asBoolean() ? node : 0;
         } else if (event.path("event").asText().equals("leads")) {
-            // followers of such a program report nothing, so the leader's report counts for all of them
+            // The followers of such a program report nothing, so the leader's report counts for all of them.
             selfReportedLeader = node;
             leader = node;
             joined.add(node);
@@ -116,8 +116,8 @@ final class NodeCluster implements AutoCloseable {
         notifyAll();
     }
 
-    /** Returns the leader that a node reported last; 0 for none. */
-    synchronized int leader(int election, int node) {
+    /** Returns the leader that a node reported most recently, or 0 if there is none. */
+    synchronized int lastReportedLeader(int election, int node) {
         List<Report> all = reports.getOrDefault(election, List.of());
         for (int i = all.size() - 1; i >= 0; i--) {
             if (all.get(i).node() == node) {
@@ -127,7 +127,7 @@ final class NodeCluster implements AutoCloseable {
         return 0;
     }
 
-    /** Returns the first matching report of a node since this time. */
+    /** Returns the first matching report of a node at or after the time {@code since}. */
     synchronized Optional<Report> findFirstReport(int election, int node, long since, Predicate<Report> matches) {
         return reports.getOrDefault(election, List.of()).stream()
                 .filter(report -> report.node() == node && report.nanos() >= since && matches.test(report))
@@ -135,7 +135,7 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the events since {@code since} as one line, each with its offset in milliseconds. */
-    synchronized String eventsSince(long since) {
+    synchronized String formatEventsSince(long since) {
         return latestEvents.stream()
                 .filter(event -> event.path("nanos").asLong() >= since)
                 .sorted(Comparator.comparingLong(event -> event.path("nanos").asLong()))
@@ -154,8 +154,8 @@ final class NodeCluster implements AutoCloseable {
     /**
      * Waits until these nodes agree, in each election, on a leader among them.
      *
-     * @param except a node that does not count as a leader; 0 for none
-     * @return false if they did not within this time, or one of them exited
+     * @param except a node that does not count as a leader, or 0
+     * @return false if the nodes did not agree within {@code atMost}, or if one of them exited first
      */
     boolean awaitLeaders(int elections, List<Integer> nodes, int except, Duration atMost) throws InterruptedException {
         await(() -> allAgree(elections, nodes, except) || !nodes.stream().allMatch(processes::runs), atMost);
@@ -165,10 +165,10 @@ final class NodeCluster implements AutoCloseable {
     private boolean allAgree(int elections, List<Integer> nodes, int except) {
         for (int election = 0; election < elections; election++) {
             int number = election;
-            int leader = leader(election, nodes.get(0));
+            int leader = lastReportedLeader(election, nodes.get(0));
             if (leader == except
                     || !nodes.contains(leader)
-                    || !nodes.stream().allMatch(node -> leader(number, node) == leader)) {
+                    || !nodes.stream().allMatch(node -> lastReportedLeader(number, node) == leader)) {
                 return false;
             }
         }
@@ -189,17 +189,17 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the time from {@code since} until {@code required} nodes reported the first node's current leader. */
-    synchronized long nanosToAgree(int election, List<Integer> nodes, int required, long since) {
+    synchronized long computeNanosToAgree(int election, List<Integer> nodes, int required, long since) {
         List<Report> theirs = reports.get(election).stream()
                 .filter(report -> nodes.contains(report.node()))
                 .toList();
-        return firstAgreement(theirs, required, leader(election, nodes.get(0)), since)
+        return findFirstAgreement(theirs, required, lastReportedLeader(election, nodes.get(0)), since)
                         .orElseThrow()
                 - since;
     }
 
     /** Returns the first time, not before {@code since}, at which {@code required} nodes had last reported this leader. */
-    static OptionalLong firstAgreement(List<Report> reports, int required, int leader, long since) {
+    static OptionalLong findFirstAgreement(List<Report> reports, int required, int leader, long since) {
         Map<Integer, Integer> latest = new HashMap<>();
         return reports.stream()
                 .sorted(Comparator.comparingLong(Report::nanos))
@@ -215,14 +215,14 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /** Returns the resources that each node has used so far. */
-    List<ProcessCost> costs() {
+    List<ProcessCost> measureCosts() {
         return processes.ids().stream()
                 .map(id -> ProcessCost.of(processes.process(id)))
                 .toList();
     }
 
-    /** Returns the likely reason of a failure: the last output line that is neither an event nor a stack frame. */
-    String lastOutput() {
+    /** Returns the likely reason for a failure: the last output line that is neither an event nor a stack frame. */
+    String describeLastOutput() {
         return processes.ids().stream()
                 .flatMap(id -> processes
                         .lastLines(id)

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Builds the command lines of the nodes to be measured. They use the launcher script, or directly the JVM, options and
- * class path that the launcher would use.
+ * Builds the command lines of the nodes to be measured. A command either runs the launcher script, or starts the JVM
+ * directly with the options and class path that the launcher would use.
  *
  * @param jvm the command line that the launcher would use, up to the class path
  */
@@ -34,25 +34,26 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         if (!words.contains(MAIN)) {
             throw new IOException(launcher + " did not print the command line of a node when run with REGENTE_PRINT=1");
         }
-        // add our jar after those of a node, so that the JVM can still use the class data archive
+        // Append the benchmark's jar after the node's jars, so that the JVM can still use its class data sharing
+        // archive.
         int classPath = words.indexOf("-cp") + 1;
         words.set(classPath, words.get(classPath) + File.pathSeparator + Resources.location(NodePrograms.class));
         return new NodePrograms(options, Path.of(launcher), words.subList(0, words.indexOf(MAIN)));
     }
 
     /** Returns the command that runs {@code regente node} through the launcher. */
-    NodeCluster.Command viaLauncher(String algorithm, String level) {
+    NodeCluster.Command createLauncherCommand(String algorithm, String level) {
         return (id, peers, data) -> Arguments.of(
-                launcher, "node", nodeOptions(algorithm, level), "--id", id, "--peers", peers, "--data", data);
+                launcher, "node", buildNodeOptions(algorithm, level), "--id", id, "--peers", peers, "--data", data);
     }
 
     /** Returns the command that runs {@code regente node} without the launcher. */
-    NodeCluster.Command node(String algorithm, String level, String... more) {
-        List<String> start = Arguments.of(jvm, MAIN, "node", nodeOptions(algorithm, level), List.of(more));
+    NodeCluster.Command createNodeCommand(String algorithm, String level, String... more) {
+        List<String> start = Arguments.of(jvm, MAIN, "node", buildNodeOptions(algorithm, level), List.of(more));
         return (id, peers, data) -> Arguments.of(start, "--id", id, "--peers", peers, "--data", data);
     }
 
-    private List<String> nodeOptions(String algorithm, String level) {
+    private List<String> buildNodeOptions(String algorithm, String level) {
         List<String> times = Arguments.of(
                 "--heartbeat",
                 DurationConverter.format(options.timing.heartbeat()),
@@ -64,17 +65,18 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
     }
 
     /** Returns the command that runs {@link EmbeddedNode} like a typical application, without JVM options. */
-    NodeCluster.Command embedded(String algorithm, String level) {
+    NodeCluster.Command createEmbeddedCommand(String algorithm, String level) {
         List<String> plain = List.of(jvm.get(0), "-cp", jvm.get(jvm.indexOf("-cp") + 1));
-        return embedded(plain, algorithm, level, EmbeddedNode.ONE_ELECTION);
+        return createEmbeddedCommand(plain, algorithm, level, EmbeddedNode.ONE_ELECTION);
     }
 
     /** Returns the command that runs {@link EmbeddedNode} with this number of named elections. */
-    NodeCluster.Command manyElections(String algorithm, String level, int elections) {
-        return embedded(Arguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
+    NodeCluster.Command createManyElectionsCommand(String algorithm, String level, int elections) {
+        return createEmbeddedCommand(Arguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
     }
 
-    private NodeCluster.Command embedded(List<String> java, String algorithm, String level, int elections) {
+    private NodeCluster.Command createEmbeddedCommand(
+            List<String> java, String algorithm, String level, int elections) {
         List<String> settings = Arguments.of(
                 algorithm,
                 level,
@@ -86,22 +88,22 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
     }
 
     /** Returns the command that runs {@link EmbeddedNode} with a lease store that confirms the leader. */
-    NodeCluster.Command withStore(String url, String cluster, String algorithm, String level) {
-        // the launcher's class path for nodes has no JDBC driver
+    NodeCluster.Command createLeaseStoreCommand(String url, String cluster, String algorithm, String level) {
+        // Use this program's class path, because the launcher's class path for nodes has no JDBC driver.
         List<String> java = List.of(jvm.get(0), "-Xmx256m", "-cp", System.getProperty("java.class.path"));
-        NodeCluster.Command program = embedded(java, algorithm, level, EmbeddedNode.ONE_ELECTION);
+        NodeCluster.Command program = createEmbeddedCommand(java, algorithm, level, EmbeddedNode.ONE_ELECTION);
         Path name = Path.of(cluster + "-" + algorithm + "-" + level);
         return (id, peers, data) -> program.of(id, url, name);
     }
 
     /** Returns the command that runs {@link BareNode}, with the configured heartbeats or without any. */
-    NodeCluster.Command bare(boolean heartbeats) {
+    NodeCluster.Command createBareNodeCommand(boolean heartbeats) {
         long millis = heartbeats ? options.timing.heartbeat().toMillis() : 0;
         return (id, peers, data) -> Arguments.of(jvm, BareNode.class.getName(), id, peers, data, millis);
     }
 
     /** Returns the user's command, in which <code>{id}</code>, <code>{peers}</code> and <code>{data}</code> are replaced for each node. */
-    static NodeCluster.Command userProgram(String command) {
+    static NodeCluster.Command createUserCommand(String command) {
         List<String> words = Pattern.compile("'([^']*)'|\"([^\"]*)\"|\\S+")
                 .matcher(command)
                 .results()
@@ -114,7 +116,7 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
     }
 
     /** Returns the command that runs any other class with a main method. */
-    NodeCluster.Command mainClass(Class<?> main) {
+    NodeCluster.Command createMainClassCommand(Class<?> main) {
         return (id, peers, data) -> Arguments.of(jvm, main.getName());
     }
 }

@@ -12,7 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Starts nodes of other libraries that elect a leader. Their programs, in {@code benchmarks/other-libraries}, report
- * the leader as our nodes do. Some use a lease store. Closing this stops the ZooKeeper servers that Curator needs.
+ * the leader in the same format as Regente's nodes. Some of them use a lease store. {@link #close} stops the ZooKeeper
+ * servers that Curator needs.
  */
 final class OtherLibraries implements AutoCloseable {
     private static final String PACKAGE = "dev.regente.comparison.";
@@ -30,9 +31,9 @@ final class OtherLibraries implements AutoCloseable {
     private String zooKeeperAddresses = "";
 
     /**
-     * Rejects unknown names, and libraries that are not built yet.
+     * Prepares to run the named libraries. Throws if a name is unknown or the libraries are not built yet.
      *
-     * @param url the URL of the lease store; null to measure the libraries that need none
+     * @param url the URL of the lease store, or null to measure the libraries that need no lease store
      */
     OtherLibraries(NodePrograms nodes, List<String> names, String url) {
         programs = url == null
@@ -64,15 +65,17 @@ final class OtherLibraries implements AutoCloseable {
                 nodes.options().timing.timeout().toMillis());
     }
 
-    /** Returns the build instruction for the top of a report; empty if no other library is measured. */
-    static String preparation(List<String> names) {
+    /** Returns the build instruction for the top of a report, or an empty string if no other library is measured. */
+    static String buildInstruction(List<String> names) {
         return names.isEmpty()
                 ? ""
                 : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.";
     }
 
-    /** Returns the command of a node of this library. Starts the servers that it needs. */
-    NodeCluster.Command node(String name) throws IOException {
+    /**
+     * Returns the command that runs a node of the named library. For Curator, it first starts the ZooKeeper servers.
+     */
+    NodeCluster.Command prepareNodeCommand(String name) throws IOException {
         if (name.equals(CURATOR) && zooKeeper == null) {
             // ZooKeeper exits when its standard input closes, so it does not outlive this program
             zooKeeper = new ProcessBuilder(Arguments.of(java, PACKAGE + "ZooKeeperServers", times.get(0)))

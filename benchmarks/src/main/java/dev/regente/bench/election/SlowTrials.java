@@ -37,12 +37,12 @@ final class SlowTrials {
     }
 
     /** Resets the longest stall at the start of a failover. */
-    void begin() {
+    void onTrialStarted() {
         longestStall = 0;
     }
 
     /** Records a finished failover, and keeps only the slowest ones. */
-    void end(double millis, String events) {
+    void onTrialFinished(double millis, String events) {
         slowest.add(new Trial(
                 millis,
                 String.format(Locale.ROOT, "longest stall of the machine %.1f ms%s", longestStall / 1e6, events)));
@@ -52,10 +52,10 @@ final class SlowTrials {
     }
 
     /** Reports the failovers that took more than five times the median. */
-    void report(Report report, FailoverTrials.Kind kind, Timings all) {
+    void reportOutliers(Report report, FailoverTrials.Kind kind, Timings all) {
         for (Trial trial : slowest) {
             if (trial.millis() > OUTLIER_FACTOR * all.quantile(0.5)) {
-                report.line(String.format(
+                report.addLine(String.format(
                         Locale.ROOT,
                         "%n%.0f ms, %s of %d nodes, %s: %s",
                         trial.millis(),

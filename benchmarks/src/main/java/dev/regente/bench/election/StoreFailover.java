@@ -43,7 +43,7 @@ record StoreFailover(
         modes = modes.stream().filter(MODES::contains).toList();
     }
 
-    /** Starts a PostgreSQL in this directory, and measures all programs on it. */
+    /** Starts a PostgreSQL server in {@code directory}, and measures all programs on it. */
     boolean measureWithDatabase(Report report, Path directory) throws IOException, InterruptedException {
         try (PostgresServer database = new PostgresServer(directory);
                 OtherLibraries others = new OtherLibraries(programs, libraries, database.url())) {
@@ -55,7 +55,7 @@ record StoreFailover(
                             + " failures, not counting BEGIN, COMMIT, SET and the pool's connection checks.",
                     List.of(new Variant("", database.url(), "bench")),
                     others,
-                    database.countStatements());
+                    database.startCountingStatements());
         } catch (SQLException e) {
             throw new IOException("PostgreSQL: " + e.getMessage(), e);
         }
@@ -64,7 +64,9 @@ record StoreFailover(
     /**
      * Measures all programs one after the other.
      *
-     * @param counted the name of the last column, which {@code counter} fills and {@code meaning} explains
+     * @param counted the heading of the last column, which shows the requests per minute
+     * @param meaning the explanation of that column for the report
+     * @param counter returns the number of requests that the lease store has received so far
      */
     boolean measure(
             Report report,
@@ -77,9 +79,9 @@ record StoreFailover(
             throws IOException, InterruptedException {
         report.begin(
                 title,
-                OtherLibraries.preparation(libraries),
+                OtherLibraries.buildInstruction(libraries),
                 "Milliseconds from the signal until another instance leads. " + meaning);
-        report.columns("program | level | instances | failure | trials | median | p99 | max"
+        report.beginTable("program | level | instances | failure | trials | median | p99 | max"
                 + " | changed again within 0.5 s | failed | " + counted);
         boolean passed = true;
         for (FailoverTrials each : createTrials(variants, others)) {
@@ -98,12 +100,14 @@ record StoreFailover(
                         for (Variant variant : variants) {
                             all.add(trials.apply(
                                     new FailoverTrials.Kind(algorithm + variant.label(), level, size, failure),
-                                    programs.withStore(variant.store(), variant.cluster(), algorithm, level)));
+                                    programs.createLeaseStoreCommand(
+                                            variant.store(), variant.cluster(), algorithm, level)));
                         }
                     }
                 }
                 for (String library : libraries) {
-                    all.add(trials.apply(new FailoverTrials.Kind(library, "-", size, failure), others.node(library)));
+                    all.add(trials.apply(
+                            new FailoverTrials.Kind(library, "-", size, failure), others.prepareNodeCommand(library)));
                 }
             }
         }
@@ -117,10 +121,15 @@ record StoreFailover(
             for (int i = 0; i < count; i++) {
                 each.runNextTrial();
             }
-            report.row(
+            report.addRow(
                     "%s | %d | %s | %d | %d | %.0f",
-                    each.kind.cells(), each.all.size(), each.all.cells(), each.changedAgain, each.failed, perMinute);
-            return each.passed(count);
+                    each.kind.formatCells(),
+                    each.all.size(),
+                    each.all.formatCells(),
+                    each.changedAgain,
+                    each.failed,
+                    perMinute);
+            return each.hasPassed(count);
         }
     }
 }

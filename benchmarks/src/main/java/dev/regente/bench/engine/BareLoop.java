@@ -5,7 +5,7 @@ import java.util.PriorityQueue;
 
 /**
  * A minimal event loop, the baseline for {@link EngineBench}. It simulates the same heartbeats with only a priority
- * queue of events and a rolling hash over them. It has no kernels, faults, property checks or random choices.
+ * queue of events and a rolling hash over them. It has no node logic, faults, property checks or random choices.
  */
 final class BareLoop {
     private static final long INTERVAL = 100_000_000;
@@ -30,7 +30,7 @@ final class BareLoop {
         queue.add(new Item(time, sequence++, node, message, content));
     }
 
-    /** Handles this number of events and returns the hash of all events so far. */
+    /** Handles the given number of events and returns the hash of all events so far. */
     long run(long events) {
         for (long i = 0; i < events; i++) {
             Item item = queue.remove();

@@ -57,8 +57,9 @@ public final class EngineBench implements Callable<Integer> {
      *
      * @param perSecond events per second of elapsed time
      * @param perCpuSecond events per second of processor time of the whole process
-     * @param ratio {@code perCpuSecond} relative to a {@link BareLoop} with as many nodes; 0 if that was not measured
-     * @param bytes heap in use at the end, after a garbage collection
+     * @param ratio {@code perCpuSecond} relative to a {@link BareLoop} with the same number of nodes, or 0 if no such
+     *     loop was measured
+     * @param bytes the bytes of heap in use at the end, after a garbage collection
      */
     private record Row(String name, long events, double perSecond, double perCpuSecond, double ratio, long bytes) {}
 
@@ -88,12 +89,12 @@ public final class EngineBench implements Callable<Integer> {
                 - **Faults**: 1 % loss, duplicated, late and reordered messages, drifting clocks; every 100 ms a crash, a pause and
                   a broken link; all random choices are recorded.
                 - **One long run**: its speed and heap should stay constant.""");
-        report.columns("what | events | million per second | by CPU | relative to the bare heap | heap in use");
+        report.beginTable("what | events | million per second | by CPU | relative to the bare heap | heap in use");
         measureHeartbeats();
-        Rate bare = faster(measureBareLoop(STAR_NODES), measureBareLoop(STAR_NODES));
+        Rate bare = fasterOf(measureBareLoop(STAR_NODES), measureBareLoop(STAR_NODES));
         addRow("bare heap, star of 10,000 nodes", bare, bare);
         Simulation star = createSimulation(STAR_NODES, false);
-        addRow("heartbeats, star of 10,000 nodes", faster(measureSimulation(star), measureSimulation(star)), bare);
+        addRow("heartbeats, star of 10,000 nodes", fasterOf(measureSimulation(star), measureSimulation(star)), bare);
         measureRing();
         Simulation run = createSimulation(CLUSTER_NODES, false);
         for (int i = 0; i < 5; i++) {
@@ -104,8 +105,9 @@ public final class EngineBench implements Callable<Integer> {
             ObjectMapper mapper = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
             Files.writeString(json, mapper.writeValueAsString(rows) + "\n");
         }
-        report.end(page);
-        return hash == 0 ? ExitCode.SOFTWARE : ExitCode.OK; // using the hash keeps the JIT from removing the loops
+        report.finish(page);
+        // Using the hash keeps the JIT compiler from removing the measured loops.
+        return hash == 0 ? ExitCode.SOFTWARE : ExitCode.OK;
     }
 
     private void addRow(String name, Rate rate, Rate bare) {
@@ -115,7 +117,7 @@ public final class EngineBench implements Callable<Integer> {
         double perSecond = rate.events() * 1e9 / rate.nanos();
         double ratio = bare == null ? 0 : rate.perCpuSecond() / bare.perCpuSecond();
         rows.add(new Row(name, rate.events(), perSecond, rate.perCpuSecond(), ratio, heap));
-        report.row(
+        report.addRow(
                 "%s | %,d | %.2f | %.2f | %s | %d MB",
                 name,
                 rate.events(),
@@ -128,15 +130,15 @@ public final class EngineBench implements Callable<Integer> {
     /** Alternates the measurements, so that JVM warm-up and machine load affect all alike. Reports the best round. */
     private void measureHeartbeats() {
         Rate bare = measureBareLoop(CLUSTER_NODES);
-        Rate calm = measureSimulation(createSimulation(CLUSTER_NODES, false));
+        Rate faultFree = measureSimulation(createSimulation(CLUSTER_NODES, false));
         Rate faulty = measureSimulation(createSimulation(CLUSTER_NODES, true));
         for (int i = 0; i < 3; i++) {
-            bare = faster(bare, measureBareLoop(CLUSTER_NODES));
-            calm = faster(calm, measureSimulation(createSimulation(CLUSTER_NODES, false)));
-            faulty = faster(faulty, measureSimulation(createSimulation(CLUSTER_NODES, true)));
+            bare = fasterOf(bare, measureBareLoop(CLUSTER_NODES));
+            faultFree = fasterOf(faultFree, measureSimulation(createSimulation(CLUSTER_NODES, false)));
+            faulty = fasterOf(faulty, measureSimulation(createSimulation(CLUSTER_NODES, true)));
         }
         addRow("bare heap, 100 nodes", bare, bare);
-        addRow("heartbeats, 100 nodes", calm, bare);
+        addRow("heartbeats, 100 nodes", faultFree, bare);
         addRow("heartbeats, 100 nodes, faults, choices recorded", faulty, bare);
     }
 
@@ -152,7 +154,7 @@ public final class EngineBench implements Callable<Integer> {
         }
     }
 
-    private static Rate faster(Rate one, Rate other) {
+    private static Rate fasterOf(Rate one, Rate other) {
         return one.perCpuSecond() >= other.perCpuSecond() ? one : other;
     }
 
@@ -173,24 +175,24 @@ public final class EngineBench implements Callable<Integer> {
     /** Repeats {@code chunk}, which returns its number of events, until the time is over or it returns 0. */
     private static Rate measureRate(LongSupplier chunk, double seconds) {
         long events = 0;
-        long cpu = processorNanos();
+        long cpu = readProcessCpuNanos();
         long start = System.nanoTime();
         long more = 1;
         while (more > 0 && System.nanoTime() - start < seconds * 1e9) {
             more = chunk.getAsLong();
             events += more;
         }
-        return new Rate(events, System.nanoTime() - start, Math.max(1, processorNanos() - cpu));
+        return new Rate(events, System.nanoTime() - start, Math.max(1, readProcessCpuNanos() - cpu));
     }
 
-    private static long processorNanos() {
+    private static long readProcessCpuNanos() {
         return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
     }
 
     private static long runChunk(Simulation simulation) {
         long before = simulation.events();
         while (simulation.events() - before < EVENTS_PER_CHUNK && simulation.step(Long.MAX_VALUE)) {
-            // each step is one event
+            // The loop condition does the work: each step handles one event.
         }
         return simulation.events() - before;
     }
@@ -210,7 +212,7 @@ public final class EngineBench implements Callable<Integer> {
         return simulation;
     }
 
-    /** Every 100 ms a node crashes for a while, another is paused, and a link is cut. */
+    /** Crashes one node for a while, pauses another and cuts a link, and schedules itself to run again in 100 ms. */
     private static void injectFaults(Simulation simulation) {
         Choices.Stream draw = simulation.choices().stream("fault/bench");
         int others = simulation.nodes().size() - 1;

@@ -86,7 +86,7 @@ public final class ChaosBench extends Measurement {
                 client waits one second before it tries the next node.""");
         boolean held = true;
         for (int size : sizes) {
-            Path directory = newDirectory();
+            Path directory = createTemporaryDirectory();
             try (PostgresServer database = postgres ? new PostgresServer(directory.resolve("postgres")) : null;
                     ChaosCluster cluster = new ChaosCluster(directory, size, replaces, seed, database)) {
                 held &= new ChaosRun(cluster, clients, seed, (long) (minutes * 60e9), historyFile).run(report);

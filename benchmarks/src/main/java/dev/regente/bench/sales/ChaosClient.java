@@ -20,7 +20,7 @@ final class ChaosClient implements Runnable {
     private static final Pattern COUNT = Pattern.compile("\"count\":([0-9]+)");
     private static final HttpConnection.Answer NOT_SENT = new HttpConnection.Answer(0, "\"outcome\":\"not-done\"", "");
 
-    /** Session tokens: a seller records and reads sales, a manager reads totals. */
+    /** The session tokens of a seller, who records and reads sales, and of a manager, who reads totals. */
     record Tokens(String seller, String manager) {}
 
     private final ChaosCluster cluster;
@@ -64,18 +64,19 @@ final class ChaosClient implements Runnable {
                 int action = random.nextInt(12);
                 if (action == 0) {
                     long startNanos = System.nanoTime();
-                    count().ifPresent(count -> history.add(SaleCall.totalling(
-                            "client " + number,
-                            count - initialCount,
-                            SaleCall.UNKNOWN_AMOUNT,
-                            startNanos,
-                            System.nanoTime())));
+                    fetchCount()
+                            .ifPresent(count -> history.add(SaleCall.totalling(
+                                    "client " + number,
+                                    count - initialCount,
+                                    SaleCall.UNKNOWN_AMOUNT,
+                                    startNanos,
+                                    System.nanoTime())));
                 } else if (action < 5) {
                     readSale(sale);
                 } else {
-                    record(sale);
+                    recordSale(sale);
                 }
-                Pause.millis(random.nextInt(20));
+                Pause.sleepMillis(random.nextInt(20));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -85,23 +86,23 @@ final class ChaosClient implements Runnable {
     }
 
     /**
-     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so they cannot
-     * justify a recorded sale.
+     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so the checker
+     * reports a violation if one of them took effect.
      */
-    long notDone() {
+    long rejectedSaleCount() {
         return notDone;
     }
 
     /**
      * Returns how many requests were refused because the session had ended. Sessions outlast a run, so this must be 0.
      */
-    long sessionsEnded() {
+    long expiredSessionCount() {
         return sessionsEnded;
     }
 
-    private void record(String sale) throws InterruptedException {
+    private void recordSale(String sale) throws InterruptedException {
         long startNanos = System.nanoTime();
-        HttpConnection.Answer answer = send("/api/sales", tokens.seller(), SalesClients.sale(sale));
+        HttpConnection.Answer answer = send("/api/sales", tokens.seller(), SalesClients.buildSaleJson(sale));
         long endNanos = System.nanoTime();
         if (answer != null && (answer.status() == 307 || answer.body().contains("\"outcome\":\"not-done\""))) {
             notDone++;
@@ -124,24 +125,24 @@ final class ChaosClient implements Runnable {
         return true;
     }
 
-    private OptionalLong count() throws InterruptedException {
-        return countIn(send("/api/reports/network", tokens.manager(), null));
+    private OptionalLong fetchCount() throws InterruptedException {
+        return parseCount(send("/api/reports/network", tokens.manager(), null));
     }
 
     /**
-     * Returns the number of sales in a node's local database; empty if the node does not answer.
+     * Returns the number of sales in a node's local database, or empty if the node does not answer.
      *
-     * @param period extra query parameters, such as {@code &from=2026-01-01}; may be empty
+     * @param period extra query parameters, such as {@code &from=2026-01-01}, or an empty string
      */
-    static OptionalLong countOnNode(int port, String manager, String period) {
+    static OptionalLong fetchCountOnNode(int port, String manager, String period) {
         try (HttpConnection node = new HttpConnection(port, TIMEOUT_MILLIS)) {
-            return countIn(node.get("/api/reports/network?stale=true" + period, manager));
+            return parseCount(node.get("/api/reports/network?stale=true" + period, manager));
         } catch (IOException e) {
             return OptionalLong.empty();
         }
     }
 
-    private static OptionalLong countIn(HttpConnection.Answer answer) {
+    private static OptionalLong parseCount(HttpConnection.Answer answer) {
         Matcher count = COUNT.matcher(answer == null || answer.status() != 200 ? "" : answer.body());
         return count.find() ? OptionalLong.of(Long.parseLong(count.group(1))) : OptionalLong.empty();
     }
@@ -152,17 +153,17 @@ final class ChaosClient implements Runnable {
             if (readSale(sale)) {
                 return true;
             }
-            Pause.millis(20);
+            Pause.sleepMillis(20);
         }
         return false;
     }
 
     /** Asks for the number of sales until a node answers. Returns empty if none does. */
     OptionalLong countUntilAnswered() throws InterruptedException {
-        OptionalLong count = count();
+        OptionalLong count = fetchCount();
         for (int i = 0; i < TRIES && count.isEmpty(); i++) {
-            Pause.millis(20);
-            count = count();
+            Pause.sleepMillis(20);
+            count = fetchCount();
         }
         return count;
     }
@@ -177,14 +178,14 @@ final class ChaosClient implements Runnable {
                 connection = new HttpConnection(cluster.proxyPort(id), TIMEOUT_MILLIS);
             }
             sent = true;
-            HttpConnection.Answer answer = request(path, token, body);
+            HttpConnection.Answer answer = sendOnce(path, token, body);
             if (answer.status() == 307) {
                 // This node rejected the request, and the coordinator has not received it yet.
                 sent = false;
                 disconnect();
                 connection = new HttpConnection(URI.create(answer.location()).getPort(), TIMEOUT_MILLIS);
                 sent = true;
-                answer = request(path, token, body);
+                answer = sendOnce(path, token, body);
             }
             if (answer.status() == 401) {
                 sessionsEnded++;
@@ -195,12 +196,12 @@ final class ChaosClient implements Runnable {
             return answer;
         } catch (IOException e) {
             useNextNode();
-            Pause.millis(20);
+            Pause.sleepMillis(20);
             return sent ? null : NOT_SENT;
         }
     }
 
-    private HttpConnection.Answer request(String path, String token, String body) throws IOException {
+    private HttpConnection.Answer sendOnce(String path, String token, String body) throws IOException {
         return body == null ? connection.get(path, token) : connection.post(path, token, body);
     }
 

@@ -29,7 +29,7 @@ final class ChaosCluster implements AutoCloseable {
     /** The time zone of the nodes. */
     static final ZoneId ZONE = ZoneId.of("America/Sao_Paulo");
 
-    private static final int ASK_MILLIS = 1_000;
+    private static final int REQUEST_TIMEOUT_MILLIS = 1_000;
     private static final long READY_NANOS = 300_000_000_000L;
 
     private final SalesCluster servers;
@@ -39,7 +39,10 @@ final class ChaosCluster implements AutoCloseable {
     private final boolean replacesMachines;
     private volatile List<Integer> members;
     private final Set<Integer> killed = new TreeSet<>();
-    /** The killed nodes whose disk must be replaced before they start. */
+    /**
+     * The killed nodes whose data directory was deleted. They need {@code regente node replace} before they can start
+     * again.
+     */
     private final Set<Integer> lost = new TreeSet<>();
 
     private final Set<Integer> paused = new TreeSet<>();
@@ -49,7 +52,7 @@ final class ChaosCluster implements AutoCloseable {
 
     private final List<MisbehavingClients> misbehaving = new ArrayList<>();
     private final DirectoryCopies copies;
-    /** Empty if this machine cannot give a process a clock of its own. */
+    /** Sets the wall clocks of individual nodes. It is empty if this machine lacks the required library. */
     private final Optional<FakeClocks> clocks;
 
     /**
@@ -57,7 +60,7 @@ final class ChaosCluster implements AutoCloseable {
      *
      * @param replacesMachines whether nodes join and leave. The nodes then connect directly, without proxies, because a
      *     member must have the same address for all of its peers
-     * @param database the shared database; null if each node has its own log
+     * @param database the shared database, or null if each node has its own log
      */
     ChaosCluster(Path directory, int size, boolean replacesMachines, long seed, PostgresServer database)
             throws IOException {
@@ -83,7 +86,8 @@ final class ChaosCluster implements AutoCloseable {
             servers.peers(network::peers);
         }
         servers.jvm(id -> List.of("-Xmx192m"))
-                .withFaults(id -> clocks.map(each -> each.prefix(id)).orElse(List.of()))
+                .withFaults(
+                        id -> clocks.map(each -> each.buildCommandPrefix(id)).orElse(List.of()))
                 .arguments(
                         id -> Arguments.of("--advertise", "http://127.0.0.1:" + proxyPort(id), "--zone", ZONE, store));
     }
@@ -92,7 +96,7 @@ final class ChaosCluster implements AutoCloseable {
         return servers;
     }
 
-    /** Returns the present members. Called by clients too. */
+    /** Returns the ids of the current members. Client threads may call this method too. */
     List<Integer> ids() {
         return members;
     }
@@ -108,12 +112,12 @@ final class ChaosCluster implements AutoCloseable {
             members = Stream.concat(members.stream(), Stream.of(change.node())).toList();
             saveCopy(change.node());
         } else {
-            members = others(change.node());
+            members = membersExcept(change.node());
             servers.processes().stop(change.node());
         }
     }
 
-    List<Integer> others(int node) {
+    List<Integer> membersExcept(int node) {
         return ids().stream().filter(id -> id != node).toList();
     }
 
@@ -132,7 +136,7 @@ final class ChaosCluster implements AutoCloseable {
         return proxy(id).port();
     }
 
-    /** Returns the database that all nodes share; null if each node has its own log. */
+    /** Returns the database that all nodes share, or null if each node has its own log. */
     PostgresServer database() {
         return database;
     }
@@ -148,7 +152,7 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /** Returns whether the wall clock of a single node can be set. */
-    boolean hasClocks() {
+    boolean canFakeClocks() {
         return clocks.isPresent();
     }
 
@@ -164,7 +168,7 @@ final class ChaosCluster implements AutoCloseable {
         mayExit.add(id);
     }
 
-    /** Frees the heap of a node, or starts the node again if it has ended, as a supervisor does. */
+    /** Ends the simulated memory leak of a node. If the node has already exited, restarts it, as a supervisor would. */
     private void freeHeap(int id) throws IOException {
         if (servers.processes().runs(id)) {
             try {
@@ -194,9 +198,9 @@ final class ChaosCluster implements AutoCloseable {
     void restoreCopy(int id, boolean disk) throws IOException {
         kill(id);
         if (disk) {
-            copies.restoreDisk(id);
+            copies.restoreInPlace(id);
         } else {
-            copies.restoreFolder(id);
+            copies.restoreAsNewFiles(id);
         }
     }
 
@@ -232,7 +236,7 @@ final class ChaosCluster implements AutoCloseable {
         heapFilled.clear();
         for (int id : lost) {
             servers.replaceDisk(id);
-            // Take a new copy, because the other nodes now refuse any copy of the lost disk.
+            // Take a new copy, because the other nodes now reject any copy of the deleted data directory.
             copies.save(id);
         }
         lost.clear();
@@ -242,15 +246,15 @@ final class ChaosCluster implements AutoCloseable {
         killed.clear();
         if (database != null) {
             try {
-                database.repair();
+                database.undoFaults();
             } catch (SQLException e) {
                 throw new IOException("the database cannot be repaired: " + e.getMessage(), e);
             }
         }
     }
 
-    /** Returns the node that reports that it serves; 0 if none does. */
-    int coordinator() {
+    /** Asks the nodes and returns the one that reports that it serves as the coordinator, or 0 if there is none. */
+    int findCoordinator() {
         return ids().stream()
                 .filter(id -> answersWith(id, "/api/cluster", "\"serving\":true"))
                 .findFirst()
@@ -258,7 +262,8 @@ final class ChaosCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until every node is ready and one serves. Returns false after five minutes.
+     * Waits until every node is ready and one node serves as the coordinator. Returns false if that does not happen
+     * within five minutes.
      *
      * @param ended called for each node that exited unexpectedly, before it is restarted
      */
@@ -274,18 +279,21 @@ final class ChaosCluster implements AutoCloseable {
                     processes.start(id);
                 }
             }
-            if (ids().stream().allMatch(id -> answersWith(id, "/health/ready", "")) && coordinator() != 0) {
+            if (ids().stream().allMatch(id -> answersWith(id, "/health/ready", "")) && findCoordinator() != 0) {
                 mayExit.clear();
                 return true;
             }
-            Pause.millis(100);
+            Pause.sleepMillis(100);
         }
         return false;
     }
 
-    /** Returns whether the node answers with status 200 and this text. The request bypasses the proxy. */
+    /**
+     * Returns whether the node answers with status 200 and a body that contains {@code words}. The request bypasses the
+     * proxy.
+     */
     private boolean answersWith(int id, String path, String words) {
-        try (HttpConnection node = new HttpConnection(servers.port(id), ASK_MILLIS)) {
+        try (HttpConnection node = new HttpConnection(servers.port(id), REQUEST_TIMEOUT_MILLIS)) {
             HttpConnection.Answer answer = node.get(path, null);
             return answer.status() == 200 && answer.body().contains(words);
         } catch (IOException e) {

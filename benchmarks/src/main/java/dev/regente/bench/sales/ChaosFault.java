@@ -18,16 +18,18 @@ enum ChaosFault {
     MUTE("the other nodes receive nothing from it", (cluster, node, random) -> cluster.network()
             .cutOutbound(node)),
     SWALLOWED(
-            "its messages to the other nodes are lost without an error", (cluster, node, random) -> cluster.others(node)
+            "its messages to the other nodes are lost without an error",
+            (cluster, node, random) -> cluster.membersExcept(node)
                     .forEach(other -> cluster.network().link(node, other).blackHole())),
     PAIR("cut off from one other node", (cluster, node, random) -> {
-        int other = cluster.others(node).get(random.nextInt(cluster.others(node).size()));
+        int other = cluster.membersExcept(node)
+                .get(random.nextInt(cluster.membersExcept(node).size()));
         cluster.network().link(node, other).cut();
         cluster.network().link(other, node).cut();
     }),
     RESET("its connections to nodes are reset, then again within a frame", (cluster, node, random) -> {
         FaultyNetwork network = cluster.network();
-        for (int other : cluster.others(node)) {
+        for (int other : cluster.membersExcept(node)) {
             network.reset(node, other);
             network.link(node, other).resetAfter(random.nextInt(4_000));
             network.link(other, node).resetAfter(random.nextInt(4_000));
@@ -67,7 +69,7 @@ enum ChaosFault {
     static final List<ChaosFault> OF_NODE =
             Stream.of(values()).filter(fault -> !OF_DATABASE.contains(fault)).toList();
 
-    /** The faults from which a node recovers only with the help of all others. */
+    /** The faults from which a node recovers only if all other nodes are running. */
     static final List<ChaosFault> NEED_ALL_OTHERS = List.of(OLD_DISK, LOST_DISK);
 
     /** The faults that make a node lose stored data. */
@@ -77,7 +79,7 @@ enum ChaosFault {
     static final List<ChaosFault> OF_LINKS = List.of(ISOLATED, DEAF, MUTE, SWALLOWED, PAIR, RESET);
 
     interface Action {
-        void on(ChaosCluster cluster, int node, Random random) throws IOException, SQLException;
+        void apply(ChaosCluster cluster, int node, Random random) throws IOException, SQLException;
     }
 
     private final String description;
@@ -94,10 +96,10 @@ enum ChaosFault {
         return description;
     }
 
-    /** Injects the fault. The node has no meaning for faults of the database. */
+    /** Injects the fault. Database faults ignore the {@code node} argument. */
     void inject(ChaosCluster cluster, int node, Random random) throws IOException {
         try {
-            action.on(cluster, node, random);
+            action.apply(cluster, node, random);
         } catch (SQLException e) {
             throw new IOException("cannot inject the fault into the database: " + e.getMessage(), e);
         }

@@ -24,7 +24,7 @@ public final class ChaosNode {
 
     /** Runs the program with these arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        Waits.inBackground("chaos-heap", ChaosNode::fillWhenAsked);
+        Waits.inBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
         Waits.inBackground("chaos-commands", ChaosNode::readCommands);
         try {
             // Use reflection, because this module does not depend on the command-line module.
@@ -52,7 +52,7 @@ public final class ChaosNode {
         }
     }
 
-    private static void fillWhenAsked() {
+    private static void fillHeapOnRequest() {
         Object[] all = null;
         int size = 0;
         while (true) {
@@ -60,9 +60,9 @@ public final class ChaosNode {
                 if (!fills) {
                     all = null;
                     size = 0;
-                    Pause.millis(10);
+                    Pause.sleepMillis(10);
                 } else {
-                    // Each array refers to the one before, so that no list has to grow.
+                    // Each array refers to the previous array, so that no list has to grow.
                     Object[] more = new Object[SIZES[size] / 4];
                     more[0] = all;
                     all = more;

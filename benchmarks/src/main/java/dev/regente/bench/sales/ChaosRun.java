@@ -22,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** Runs one cluster under faults, and checks what its clients saw. */
+/** Runs one cluster under faults, and checks the history of requests and responses that its clients observed. */
 final class ChaosRun {
     private static final int MAX_PROBLEMS_SHOWN = 20;
     private static final long AFTER_NANOS = 2_000_000_000L;
@@ -31,7 +31,7 @@ final class ChaosRun {
     private final int clients;
     private final Random random;
     private final long nanos;
-    /** Where the history is written; null if it is not. */
+    /** The file to which the history is written, or null. */
     private final Path file;
 
     private final SalesHistory history = new SalesHistory();
@@ -39,15 +39,15 @@ final class ChaosRun {
     /** The number of sales before the run. */
     private long initialCount;
 
-    private final List<Injected> injected = new ArrayList<>();
-    private final List<Changed> changed = new ArrayList<>();
+    private final List<InjectedFault> injected = new ArrayList<>();
+    private final List<CompletedChange> changed = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
     /** A fault, with the times when it began and was undone. */
-    private record Injected(ChaosFault fault, boolean toCoordinator, boolean alone, long began, long ended) {}
+    private record InjectedFault(ChaosFault fault, boolean toCoordinator, boolean alone, long began, long ended) {}
 
     /** A membership change. It is {@code undisturbed} if no fault was injected meanwhile. */
-    private record Changed(MembershipChange change, boolean undisturbed, long began, long ended) {}
+    private record CompletedChange(MembershipChange change, boolean undisturbed, long began, long ended) {}
 
     /** Creates a run that lasts {@code nanos}, and writes its history to {@code file} unless that is null. */
     ChaosRun(ChaosCluster cluster, int clients, long seed, long nanos, Path file) {
@@ -58,7 +58,7 @@ final class ChaosRun {
         this.file = file;
     }
 
-    /** Runs the test. Returns true if the history is linearizable, and every node has every sale once. */
+    /** Runs the test. Returns true if the history is linearizable, and every node has every sale exactly once. */
     boolean run(Report report) throws IOException, InterruptedException {
         for (int id : cluster.ids()) {
             cluster.servers().processes().start(id);
@@ -66,7 +66,7 @@ final class ChaosRun {
         awaitReady();
         cluster.servers().awaitPrincipal();
         ChaosClient.Tokens tokens = new ChaosClient.Tokens(
-                cluster.servers().sellerToken(), cluster.servers().managerToken());
+                cluster.servers().logInAsSeller(), cluster.servers().logInAsManager());
         AtomicBoolean stop = new AtomicBoolean();
         ChaosClient checker = new ChaosClient(cluster, tokens, history, 0, 0, stop);
         all.add(checker);
@@ -96,7 +96,7 @@ final class ChaosRun {
         if (file != null) {
             HistoryFile.write(file, history.calls());
         }
-        print(report);
+        printResults(report);
         return problems.isEmpty();
     }
 
@@ -119,7 +119,7 @@ final class ChaosRun {
                     && System.nanoTime() - begin >= nanos * changed.size() / changes.size()) {
                 changeMembers(changes.get(changed.size()));
             }
-            boolean ofDisk = injectOnce(true);
+            boolean ofDisk = injectRandomFaults(true);
             if (ofDisk || random.nextInt(4) != 0) {
                 awaitReady();
                 if (random.nextInt(4) == 0) {
@@ -127,7 +127,7 @@ final class ChaosRun {
                             cluster.ids().get(random.nextInt(cluster.ids().size())));
                 }
             }
-            Pause.millis(500 + random.nextInt(2_500));
+            Pause.sleepMillis(500 + random.nextInt(2_500));
         }
     }
 
@@ -137,7 +137,7 @@ final class ChaosRun {
      */
     private void changeMembers(MembershipChange change) throws IOException, InterruptedException {
         awaitReady();
-        List<Integer> stay = cluster.others(change.node());
+        List<Integer> stay = cluster.membersExcept(change.node());
         int forgets = stay.get(random.nextInt(stay.size()));
         cluster.saveCopy(forgets);
         boolean undisturbed = changed.size() % 2 == 0;
@@ -146,27 +146,27 @@ final class ChaosRun {
         if (!undisturbed) {
             // Faults that need all nodes to be ready are allowed only during a join, because a leaving node never gets
             // ready again.
-            injectOnce(change.joins());
+            injectRandomFaults(change.joins());
         }
-        change.end(cluster, done);
-        changed.add(new Changed(change, undisturbed, began, System.nanoTime()));
+        change.awaitCompletion(cluster, done);
+        changed.add(new CompletedChange(change, undisturbed, began, System.nanoTime()));
         awaitReady();
         inject(Map.of(forgets, ChaosFault.OF_DISKS.get(changed.size() % ChaosFault.OF_DISKS.size())), false);
         awaitReady();
     }
 
     /**
-     * Injects faults into a minority of the nodes, or into the database, for a while. Returns whether one was an old or
-     * lost disk.
+     * Injects faults into a minority of the nodes, or into the database, for a while. Returns whether a fault restored
+     * or deleted a node's disk.
      *
-     * @param allStay whether no node is leaving
+     * @param allStay true if no node is currently leaving the cluster
      */
-    private boolean injectOnce(boolean allStay) throws IOException, InterruptedException {
-        int coordinator = cluster.coordinator();
+    private boolean injectRandomFaults(boolean allStay) throws IOException, InterruptedException {
+        int coordinator = cluster.findCoordinator();
         Map<Integer, ChaosFault> faults = new TreeMap<>();
         boolean database = cluster.database() != null && random.nextInt(3) == 0;
         if (database) {
-            faults.put(coordinator, pick(ChaosFault.OF_DATABASE));
+            faults.put(coordinator, pickRandom(ChaosFault.OF_DATABASE));
         } else {
             List<Integer> nodes = new ArrayList<>(cluster.ids());
             Collections.shuffle(nodes, random);
@@ -175,11 +175,11 @@ final class ChaosRun {
             }
             int minority = (nodes.size() - 1) / 2;
             List<ChaosFault> possible = ChaosFault.OF_NODE.stream()
-                    .filter(fault -> fault != ChaosFault.CLOCK_AHEAD || cluster.hasClocks())
+                    .filter(fault -> fault != ChaosFault.CLOCK_AHEAD || cluster.canFakeClocks())
                     .filter(fault -> !cluster.replacesMachines() || !ChaosFault.OF_LINKS.contains(fault))
                     .filter(fault -> allStay || !ChaosFault.NEED_ALL_OTHERS.contains(fault))
                     .toList();
-            nodes.subList(0, 1 + random.nextInt(minority)).forEach(node -> faults.put(node, pick(possible)));
+            nodes.subList(0, 1 + random.nextInt(minority)).forEach(node -> faults.put(node, pickRandom(possible)));
         }
         boolean ofDisk = faults.values().stream().anyMatch(ChaosFault.NEED_ALL_OTHERS::contains);
         if (ofDisk) {
@@ -194,23 +194,26 @@ final class ChaosRun {
 
     /** Injects these faults, by node, and undoes them after a while. */
     private void inject(Map<Integer, ChaosFault> faults, boolean database) throws IOException, InterruptedException {
-        int coordinator = cluster.coordinator();
+        int coordinator = cluster.findCoordinator();
         long began = System.nanoTime();
         for (Map.Entry<Integer, ChaosFault> each : faults.entrySet()) {
             each.getValue().inject(cluster, each.getKey(), random);
         }
-        Pause.millis(500 + random.nextInt(3_500));
+        Pause.sleepMillis(500 + random.nextInt(3_500));
         cluster.undoFaults();
         long ended = System.nanoTime();
-        faults.forEach((node, fault) ->
-                injected.add(new Injected(fault, database || node == coordinator, faults.size() == 1, began, ended)));
+        faults.forEach((node, fault) -> injected.add(
+                new InjectedFault(fault, database || node == coordinator, faults.size() == 1, began, ended)));
     }
 
-    private ChaosFault pick(List<ChaosFault> faults) {
+    private ChaosFault pickRandom(List<ChaosFault> faults) {
         return faults.get(random.nextInt(faults.size()));
     }
 
-    /** Reads each sale once more, and counts all sales on the coordinator and in the copy of each node. */
+    /**
+     * Reads each sale once more, checks that the history is linearizable, and verifies the number of sales on the
+     * coordinator and in each node's local database.
+     */
     private void checkHistory(ChaosClient checker, String manager) throws InterruptedException {
         for (String sale : history.sales()) {
             if (!checker.readUntilAnswered(sale)) {
@@ -218,44 +221,48 @@ final class ChaosRun {
             }
         }
         problems.addAll(history.judge().faults());
-        long sessionsEnded = all.stream().mapToLong(ChaosClient::sessionsEnded).sum();
+        long sessionsEnded =
+                all.stream().mapToLong(ChaosClient::expiredSessionCount).sum();
         if (sessionsEnded > 0) {
             problems.add(sessionsEnded + " requests were refused because their session had ended");
         }
         long expected = initialCount + history.recorded();
-        compare("the coordinator counts ", checker.countUntilAnswered(), expected);
+        checkCount("the coordinator counts ", checker.countUntilAnswered(), expected);
         for (int id : cluster.ids()) {
             OptionalLong counted = OptionalLong.empty();
             for (int i = 0; i < 100 && (counted.isEmpty() || counted.getAsLong() != expected); i++) {
-                Pause.millis(100); // the node may still be catching up
-                counted = ChaosClient.countOnNode(cluster.servers().port(id), manager, "");
+                Pause.sleepMillis(100); // the node may still be catching up
+                counted = ChaosClient.fetchCountOnNode(cluster.servers().port(id), manager, "");
             }
-            compare("the database of node " + id + " has ", counted, expected);
+            checkCount("the database of node " + id + " has ", counted, expected);
         }
     }
 
-    /** Checks that no sale is dated in the future. The clients send no dates, so that would show a wrong clock. */
+    /**
+     * Checks that no sale is dated in the future. The clients send no dates, so such a sale would mean that the cluster
+     * used a node's wrong clock.
+     */
     private void checkDates(String manager) {
         String tomorrow = "&from=" + LocalDate.now(ChaosCluster.ZONE).plusDays(1);
         for (int id : cluster.ids()) {
-            compare(
-                    "dated in the future on node " + id + ": ",
-                    ChaosClient.countOnNode(cluster.servers().port(id), manager, tomorrow),
+            checkCount(
+                    "with a date in the future, node " + id + " has ",
+                    ChaosClient.fetchCountOnNode(cluster.servers().port(id), manager, tomorrow),
                     0);
         }
     }
 
-    private void compare(String who, OptionalLong counted, long expected) {
+    private void checkCount(String who, OptionalLong counted, long expected) {
         if (counted.isEmpty()) {
-            problems.add(who + "nothing");
+            problems.add(who + "an unknown number of sales, because it did not answer");
         } else if (counted.getAsLong() != expected) {
             problems.add(who + counted.getAsLong() + " sales, but expected " + expected);
         }
     }
 
-    private void print(Report report) {
+    private void printResults(Report report) {
         List<SaleCall> calls = history.calls();
-        report.line(String.format(
+        report.addLine(String.format(
                 Locale.ROOT,
                 "%n%d nodes%s, %.1f minutes, %d clients, %d faults, %,d requests, %,d of them with unknown outcome,"
                         + " %,d sales at the end: **%s**.",
@@ -264,47 +271,51 @@ final class ChaosRun {
                 nanos / 60e9,
                 clients,
                 injected.size(),
-                calls.size() + all.stream().mapToLong(ChaosClient::notDone).sum(),
+                calls.size()
+                        + all.stream().mapToLong(ChaosClient::rejectedSaleCount).sum(),
                 calls.stream().filter(call -> call.answer() == Answer.NONE).count(),
                 initialCount + history.recorded(),
                 problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "FAILED"));
-        problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.line("- " + problem));
-        report.columns("fault | times | to the coordinator | gap then, median ms | longest ms");
+        problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.addLine("- " + problem));
+        report.beginTable("fault | times | to the coordinator | gap then, median ms | longest ms");
         injected.stream()
-                .collect(Collectors.groupingBy(Injected::fault, TreeMap::new, Collectors.toList()))
-                .forEach((fault, times) -> print(report, fault, times, calls));
+                .collect(Collectors.groupingBy(InjectedFault::fault, TreeMap::new, Collectors.toList()))
+                .forEach((fault, times) -> printFaultRow(report, fault, times, calls));
         if (!changed.isEmpty()) {
-            report.columns("change of the members | took, ms | gap then, ms | a fault meanwhile");
-            for (Changed each : changed) {
-                report.row(
+            report.beginTable("change of the members | took, ms | gap then, ms | a fault meanwhile");
+            for (CompletedChange each : changed) {
+                report.addRow(
                         "%s | %.0f | %.0f | %s",
                         each.change(),
                         (each.ended() - each.began()) / 1e6,
-                        longestGapNanos(calls, each.began(), each.ended()) / 1e6,
+                        findLongestOutageNanos(calls, each.began(), each.ended()) / 1e6,
                         each.undisturbed() ? "no" : "yes");
             }
         }
     }
 
-    private void print(Report report, ChaosFault fault, List<Injected> times, List<SaleCall> calls) {
+    private void printFaultRow(Report report, ChaosFault fault, List<InjectedFault> times, List<SaleCall> calls) {
         long[] gaps = times.stream()
                 .filter(each -> each.toCoordinator() && each.alone())
-                .mapToLong(each -> longestGapNanos(calls, each.began(), each.ended() + AFTER_NANOS))
+                .mapToLong(each -> findLongestOutageNanos(calls, each.began(), each.ended() + AFTER_NANOS))
                 .sorted()
                 .toArray();
-        report.row(
+        report.addRow(
                 "%s | %d | %d | %s",
                 fault.description(),
                 times.size(),
-                times.stream().filter(Injected::toCoordinator).count(),
+                times.stream().filter(InjectedFault::toCoordinator).count(),
                 gaps.length == 0
                         ? " | "
                         : String.format(
                                 Locale.ROOT, "%.0f | %.0f", gaps[gaps.length / 2] / 1e6, gaps[gaps.length - 1] / 1e6));
     }
 
-    /** Returns the longest time between these moments in which no client learned that a sale is recorded. */
-    static long longestGapNanos(List<SaleCall> calls, long from, long to) {
+    /**
+     * Returns the longest interval between {@code from} and {@code to} in which no client received a confirmation of a
+     * sale.
+     */
+    static long findLongestOutageNanos(List<SaleCall> calls, long from, long to) {
         long longest = 0;
         long last = from;
         for (long endNanos : calls.stream()

@@ -39,20 +39,20 @@ public final class CrowdBench extends Measurement {
             description = "How long to measure with each kind of client, in seconds (20).")
     private int seconds;
 
-    @Option(names = "--heap", defaultValue = "256m", description = "-Xmx of each server (256m).")
+    @Option(names = "--heap", defaultValue = "256m", description = "The maximum heap size of each server (256m).")
     private String heap;
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
         requireBetween("--seconds", seconds, 1, 3600);
-        Path directory = newDirectory();
+        Path directory = createTemporaryDirectory();
         List<String> options = List.of("-Xmx" + heap, "-XX:TieredStopAtLevel=4");
         try (SalesCluster cluster = new SalesCluster(directory, 3).jvm(id -> options)) {
             cluster.processes().startAll();
             cluster.awaitPrincipal();
-            Load.run(16, retryingSellers(cluster), 0, 5);
+            Load.run(16, createRetryingSellers(cluster), 0, 5);
             report.begin("Among slow clients", "Three servers; all clients connect to the coordinator.");
-            report.columns("other clients | health check, median ms | longest | sale, median ms | longest"
+            report.beginTable("other clients | health check, median ms | longest | sale, median ms | longest"
                     + " | sales per second | resident MiB | threads");
             measure(report, cluster, "none", List.of(), 0);
             measure(report, cluster, "12 that request 20 MB and read nothing", List.of(READERS), 0);
@@ -63,9 +63,11 @@ public final class CrowdBench extends Measurement {
             measure(report, cluster, "all of these", List.of(READERS, WRITERS, PIPELINING, IDLE), BUSY);
             try (HttpConnection connection = cluster.connect()) {
                 long before = System.nanoTime();
-                int status = connection.announce("/api/sales", 10_000_000_000L).status();
+                int status = connection
+                        .postHeadersOnly("/api/sales", 10_000_000_000L)
+                        .status();
                 double millis = (System.nanoTime() - before) / 1e6;
-                report.line(String.format(
+                report.addLine(String.format(
                         Locale.ROOT,
                         "%nA request that announces a body of 10 GB gets status %d after %.0f ms.",
                         status,
@@ -75,7 +77,12 @@ public final class CrowdBench extends Measurement {
         }
     }
 
-    /** @param busy how many clients record sales without a pause */
+    /**
+     * Measures health checks and sales while the given misbehaving clients are connected, and adds one row to the
+     * report.
+     *
+     * @param busy the number of additional clients that record sales without a pause
+     */
     private void measure(Report report, SalesCluster cluster, String name, List<Kind> kinds, int busy)
             throws IOException, InterruptedException {
         int port = cluster.port(cluster.principal());
@@ -83,15 +90,15 @@ public final class CrowdBench extends Measurement {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             kinds.forEach(kind -> others.add(new MisbehavingClients(port, kind)));
-            Load.Clients sellers = retryingSellers(cluster);
+            Load.Clients sellers = createRetryingSellers(cluster);
             Future<Double> recorded = threads.submit(
                     () -> busy == 0 ? 0 : Load.run(busy, sellers, 0, seconds).perSecond());
-            Load.Clients seller = retryingSellers(cluster);
-            Future<Timings> health = threads.submit(() -> probe(() -> healthCheck(port)));
-            Future<Timings> sale = threads.submit(() -> probe(seller.client(0)));
+            Load.Clients seller = createRetryingSellers(cluster);
+            Future<Timings> health = threads.submit(() -> measureLatency(() -> checkHealth(port)));
+            Future<Timings> sale = threads.submit(() -> measureLatency(seller.create(0)));
             health.get();
             ProcessCost cost = ProcessCost.of(cluster.processes().process(cluster.principal()));
-            report.row(
+            report.addRow(
                     "%s | %.1f | %.0f | %.1f | %.0f | %,.0f | %d | %d",
                     name,
                     health.get().quantile(0.5),
@@ -112,17 +119,17 @@ public final class CrowdBench extends Measurement {
     }
 
     /** Returns sellers that retry while no node coordinates. The measured time of a sale includes its retries. */
-    private static Load.Clients retryingSellers(SalesCluster cluster) throws IOException, InterruptedException {
+    private static Load.Clients createRetryingSellers(SalesCluster cluster) throws IOException, InterruptedException {
         cluster.awaitPrincipal();
-        Load.Clients clients = SalesClients.sellers(cluster, "crowd-" + System.nanoTime());
+        Load.Clients clients = SalesClients.createSellers(cluster, "crowd-" + System.nanoTime());
         return number -> {
-            Load.Client client = clients.client(number);
+            Load.Client client = clients.create(number);
             return new Load.Client() {
                 @Override
-                public void next() throws IOException {
+                public void runOperation() throws IOException {
                     while (true) {
                         try {
-                            client.next();
+                            client.runOperation();
                             return;
                         } catch (IOException e) {
                             if (!String.valueOf(e.getMessage()).matches("(?s)answered (307|503) .*")) {
@@ -142,7 +149,7 @@ public final class CrowdBench extends Measurement {
     }
 
     /** Checks the health as a supervisor does, on a new connection. */
-    private static void healthCheck(int port) throws IOException {
+    private static void checkHealth(int port) throws IOException {
         try (HttpConnection connection = new HttpConnection(port)) {
             int status = connection.get("/health/live", null).status();
             if (status != 200) {
@@ -151,13 +158,13 @@ public final class CrowdBench extends Measurement {
         }
     }
 
-    /** Runs an operation every 20 ms, or as soon as the last one is done. */
-    private Timings probe(Load.Client client) throws IOException {
+    /** Repeats an operation with a pause of 20 ms after each run, and returns the durations. */
+    private Timings measureLatency(Load.Client client) throws IOException {
         Timings taken = new Timings();
         long end = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < end) {
             long before = System.nanoTime();
-            client.next();
+            client.runOperation();
             taken.addNanos(System.nanoTime() - before);
             LockSupport.parkNanos(PACE_NANOS);
         }

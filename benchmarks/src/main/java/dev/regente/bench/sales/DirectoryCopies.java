@@ -8,47 +8,47 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * Copies of the data directories of nodes, to restore them later. A node must be paused or stopped while its files are
- * copied.
+ * Saves copies of the nodes' data directories and restores them later. A node must be paused or stopped while its files
+ * are copied.
  *
  * @param directory contains the data directories {@code node-1} and so on
  */
 record DirectoryCopies(Path directory) {
 
-    private Path data(int node) {
+    private Path dataDirectory(int node) {
         return directory.resolve("node-" + node);
     }
 
-    private Path copy(int node) {
+    private Path copyDirectory(int node) {
         return directory.resolve("copy-of-node-" + node);
     }
 
-    /** Replaces the copy of a node's directory. */
+    /** Copies a node's data directory, replacing any earlier copy. */
     void save(int node) throws IOException {
-        Directories.delete(copy(node));
-        copy(data(node), copy(node));
+        Directories.delete(copyDirectory(node));
+        copyRecursively(dataDirectory(node), copyDirectory(node));
     }
 
     /** Deletes a node's data directory. */
     void delete(int node) throws IOException {
-        Directories.delete(data(node));
+        Directories.delete(dataDirectory(node));
     }
 
-    /** Restores the copy in new files, as from a backup of the directory. */
-    void restoreFolder(int node) throws IOException {
-        Directories.delete(data(node));
-        copy(copy(node), data(node));
+    /** Restores the copy by recreating the directory and its files, as restoring a file backup does. */
+    void restoreAsNewFiles(int node) throws IOException {
+        Directories.delete(dataDirectory(node));
+        copyRecursively(copyDirectory(node), dataDirectory(node));
     }
 
     /** Restores the copy by overwriting the existing files in place, as reverting a virtual machine snapshot does. */
-    void restoreDisk(int node) throws IOException {
-        for (Path file : Directories.contentFirst(data(node))) {
-            if (!Files.exists(copy(node).resolve(data(node).relativize(file)))) {
+    void restoreInPlace(int node) throws IOException {
+        for (Path file : Directories.contentFirst(dataDirectory(node))) {
+            if (!Files.exists(copyDirectory(node).resolve(dataDirectory(node).relativize(file)))) {
                 Files.delete(file);
             }
         }
-        for (Path file : Directories.contentFirst(copy(node))) {
-            Path target = data(node).resolve(copy(node).relativize(file));
+        for (Path file : Directories.contentFirst(copyDirectory(node))) {
+            Path target = dataDirectory(node).resolve(copyDirectory(node).relativize(file));
             if (Files.isDirectory(file)) {
                 Files.createDirectories(target);
             } else {
@@ -57,7 +57,7 @@ record DirectoryCopies(Path directory) {
         }
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    private static void copyRecursively(Path from, Path to) throws IOException {
         List<Path> files = Directories.contentFirst(from);
         for (int i = files.size() - 1; i >= 0; i--) {
             Files.copy(files.get(i), to.resolve(from.relativize(files.get(i))), StandardCopyOption.COPY_ATTRIBUTES);

@@ -24,36 +24,36 @@ final class Etcd implements AutoCloseable {
 
     /** Starts the servers, and waits until they accept requests. */
     Etcd(Path program, Path directory) throws IOException, InterruptedException {
-        processes = new ProcessCluster(directory, SERVERS, id -> command(program, directory, id));
+        processes = new ProcessCluster(directory, SERVERS, id -> buildCommand(program, directory, id));
         processes.startAll();
         long end = System.nanoTime() + 20_000_000_000L;
-        while (!serves()) {
+        while (!acceptsWrites()) {
             if (System.nanoTime() > end) {
                 close();
                 throw new IOException("etcd did not accept writes within 20 s: " + processes.lastLines(1));
             }
-            Pause.millis(200);
+            Pause.sleepMillis(200);
         }
     }
 
-    private boolean serves() {
-        try (Load.Client client = client(1, 0)) {
-            client.next();
+    private boolean acceptsWrites() {
+        try (Load.Client client = createClient(1, 0)) {
+            client.runOperation();
             return true;
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Returns the path of the program, if it is on the PATH. */
-    static Optional<Path> program() {
+    /** Returns the path of the {@code etcd} executable, if it is on the PATH. */
+    static Optional<Path> findProgram() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, "etcd"))
                 .filter(Files::isExecutable)
                 .findFirst();
     }
 
-    private List<String> command(Path program, Path directory, int id) {
+    private List<String> buildCommand(Path program, Path directory, int id) {
         String client = "http://127.0.0.1:" + ports.get(id - 1);
         return List.of(
                 program.toString(),
@@ -61,37 +61,40 @@ final class Etcd implements AutoCloseable {
                 "--data-dir=" + directory.resolve("data-" + id),
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
-                "--listen-peer-urls=" + peer(id),
-                "--initial-advertise-peer-urls=" + peer(id),
+                "--listen-peer-urls=" + peerUrl(id),
+                "--initial-advertise-peer-urls=" + peerUrl(id),
                 "--initial-cluster="
                         + processes.ids().stream()
-                                .map(each -> "m" + each + "=" + peer(each))
+                                .map(each -> "m" + each + "=" + peerUrl(each))
                                 .collect(Collectors.joining(",")),
                 "--initial-cluster-state=new",
                 "--log-level=error");
     }
 
-    private String peer(int id) {
+    private String peerUrl(int id) {
         return "http://127.0.0.1:" + ports.get(SERVERS + id - 1);
     }
 
-    /** Returns clients of the current leader. Clients from one call never write a key twice. */
-    Load.Clients clients() throws IOException {
-        int leader = leader();
+    /**
+     * Returns a factory for clients of the current leader. The clients of one factory never write the same key twice.
+     */
+    Load.Clients createClients() throws IOException {
+        int leader = findLeader();
         AtomicInteger made = new AtomicInteger(1);
-        return number -> client(leader, made.getAndIncrement());
+        return number -> createClient(leader, made.getAndIncrement());
     }
 
     /** Returns a client of this server that puts a sale under a new key each time. */
-    private Load.Client client(int server, int number) throws IOException {
+    private Load.Client createClient(int server, int number) throws IOException {
         HttpConnection connection = new HttpConnection(ports.get(server - 1), 0);
         return new Load.Client() {
             private long next;
 
             @Override
-            public void next() throws IOException {
+            public void runOperation() throws IOException {
                 String id = "sale-" + number + "-" + next++;
-                String body = "{\"key\":\"" + base64(id) + "\",\"value\":\"" + base64(SalesClients.sale(id)) + "\"}";
+                String body = "{\"key\":\"" + encodeBase64(id) + "\",\"value\":\""
+                        + encodeBase64(SalesClients.buildSaleJson(id)) + "\"}";
                 HttpConnection.Answer answer = connection.post("/v3/kv/put", null, body);
                 if (answer.status() != 200) {
                     throw new IOException("etcd answered " + answer.status() + " " + answer.body());
@@ -105,7 +108,7 @@ final class Etcd implements AutoCloseable {
         };
     }
 
-    private int leader() throws IOException {
+    private int findLeader() throws IOException {
         for (int id : processes.ids()) {
             try (HttpConnection connection = new HttpConnection(ports.get(id - 1))) {
                 String status =
@@ -118,7 +121,7 @@ final class Etcd implements AutoCloseable {
         return 1;
     }
 
-    private static String base64(String text) {
+    private static String encodeBase64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 record FakeClocks(Path library, Path directory) {
     private static final Path LIBRARIES = Path.of("/usr/lib");
     /**
-     * The single-threaded variant of the library. The locks of the multi-threaded one make each clock read take 40
+     * The single-threaded variant of the library. The locks of the multi-threaded variant make each clock read take 40
      * microseconds.
      */
     private static final String LIBRARY = "faketime/libfaketime.so.1";
 
     /**
-     * Finds the library; empty if it is not installed.
+     * Looks for the library, and returns empty if it is not installed.
      *
-     * @param directory for the files with the offsets
+     * @param directory the directory for the files that hold the clock offset of each node
      */
     static Optional<FakeClocks> find(Path directory) throws IOException {
         if (!Files.isDirectory(LIBRARIES)) {
@@ -39,11 +39,11 @@ record FakeClocks(Path library, Path directory) {
     }
 
     /** Returns the command prefix that gives a node its own wall clock. */
-    List<String> prefix(int node) {
+    List<String> buildCommandPrefix(int node) {
         return Arguments.of(
                 "env",
                 "LD_PRELOAD=" + library,
-                "FAKETIME_TIMESTAMP_FILE=" + file(node),
+                "FAKETIME_TIMESTAMP_FILE=" + offsetFile(node),
                 "FAKETIME_CACHE_DURATION=1",
                 "DONT_FAKE_MONOTONIC=1",
                 "FAKETIME_FORCE_MONOTONIC_FIX=0", // otherwise the JVM's timed waits spin
@@ -52,10 +52,10 @@ record FakeClocks(Path library, Path directory) {
 
     /** Sets how many days the clock of this node is ahead. The node notices within a second. */
     void setAhead(int node, int days) throws IOException {
-        Files.writeString(file(node), "+" + days + "d\n");
+        Files.writeString(offsetFile(node), "+" + days + "d\n");
     }
 
-    private Path file(int node) {
+    private Path offsetFile(int node) {
         return directory.resolve("clock-" + node);
     }
 }

@@ -17,8 +17,10 @@ final class FsyncBaseline {
 
     private FsyncBaseline() {}
 
-    /** Returns the number of records per second. */
-    static double perSecond(Path directory, int clients, double seconds) throws IOException {
+    /**
+     * Writes to a file in {@code directory} for the given time, and returns the number of records written per second.
+     */
+    static double measureRecordsPerSecond(Path directory, int clients, double seconds) throws IOException {
         Path file = directory.resolve("floor");
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer batch = ByteBuffer.allocate(clients * RECORD_BYTES);

@@ -21,7 +21,10 @@ import java.util.Map;
  * compare-and-set.
  */
 final class HistoryFile {
-    /** A line, with its time. A start comes before an end of the same time, so that the two requests are concurrent. */
+    /**
+     * A line, with its time. If the start of one request and the end of another have the same time, the start is
+     * written first, so that checkers treat the requests as concurrent.
+     */
     private record Line(long nanos, boolean end, String text) {}
 
     private final List<Line> lines = new ArrayList<>();

@@ -34,7 +34,7 @@ final class HttpConnection implements AutoCloseable {
     /**
      * Connects to a port on loopback.
      *
-     * @param timeoutMillis the time limit for connecting and reading; 0 for none, which needs fewer system calls
+     * @param timeoutMillis the time limit for connecting and reading, or 0 for no limit, which needs fewer system calls
      */
     HttpConnection(int port, int timeoutMillis) throws IOException {
         socket.setTcpNoDelay(true);
@@ -52,8 +52,8 @@ final class HttpConnection implements AutoCloseable {
         return send("POST", path, token, body.length(), body);
     }
 
-    /** Announces a body of this size, but sends none of it. */
-    Answer announce(String path, long bytes) throws IOException {
+    /** Sends a POST request whose Content-Length is {@code bytes}, but sends no body. */
+    Answer postHeadersOnly(String path, long bytes) throws IOException {
         return send("POST", path, null, bytes, "");
     }
 
@@ -70,16 +70,16 @@ final class HttpConnection implements AutoCloseable {
         String location = "";
         boolean chunked = false;
         for (String header = readLine(); !header.isEmpty(); header = readLine()) {
-            size = value(header, "Content-Length:", size);
-            location = value(header, "Location:", location);
-            chunked |= !value(header, "Transfer-Encoding:", "").isEmpty();
+            size = parseHeaderValue(header, "Content-Length:", size);
+            location = parseHeaderValue(header, "Location:", location);
+            chunked |= !parseHeaderValue(header, "Transfer-Encoding:", "").isEmpty();
         }
         byte[] bytes = chunked ? readChunks() : readBytes(Integer.parseInt(size));
         return new Answer(
                 Integer.parseInt(status.substring(9, 12)), new String(bytes, StandardCharsets.UTF_8), location);
     }
 
-    private static String value(String header, String name, String otherwise) {
+    private static String parseHeaderValue(String header, String name, String otherwise) {
         return header.regionMatches(true, 0, name, 0, name.length())
                 ? header.substring(name.length()).strip()
                 : otherwise;
@@ -96,7 +96,7 @@ final class HttpConnection implements AutoCloseable {
         return body.toByteArray();
     }
 
-    /** Reads this many bytes. Throws if the connection ends before. */
+    /** Reads exactly {@code length} bytes. Throws if the connection closes first. */
     private byte[] readBytes(int length) throws IOException {
         byte[] bytes = new byte[length];
         int buffered = Math.min(length, limit - position);

@@ -61,7 +61,7 @@ public final class ImportBench extends Measurement {
                         + " Each program runs in a new JVM with the launcher's heap and compiler, but without its archive of"
                         + " classes; the figures are medians for that whole process, without the server. Each import is of"
                         + " days on which the server has no sales yet.");
-        directory = newDirectory();
+        directory = createTemporaryDirectory();
         Map<String, String> builds = new LinkedHashMap<>(Map.of("", CLASS_PATH));
         if (older != null) {
             builds.put(", older release", older + File.separator + "*" + File.pathSeparator + CLASS_PATH);
@@ -70,7 +70,11 @@ public final class ImportBench extends Measurement {
             cluster.processes().startAll();
             cluster.awaitPrincipal();
             String server = "http://127.0.0.1:" + cluster.port(1);
-            run(CLASS_PATH, MAIN, sales("login", "--servers", server, "--cpf", "45678901234", "--password-stdin"), "");
+            runAndMeasure(
+                    CLASS_PATH,
+                    MAIN,
+                    buildSalesArguments("login", "--servers", server, "--cpf", "45678901234", "--password-stdin"),
+                    "");
             int files = 0;
             for (int round = 0; round < rounds; round++) {
                 for (Map.Entry<String, String> build : builds.entrySet()) {
@@ -78,28 +82,36 @@ public final class ImportBench extends Measurement {
                 }
             }
         }
-        report.columns("program | processor time, s | most memory in RAM, MiB");
-        costs.forEach((name, all) -> report.row(
+        report.beginTable("program | processor time, s | most memory in RAM, MiB");
+        costs.forEach((name, all) -> report.addRow(
                 "%s | %.2f | %.0f",
                 name,
-                median(all, Cost::seconds).seconds(),
-                median(all, Cost::mebibytes).mebibytes()));
+                selectMedian(all, Cost::seconds).seconds(),
+                selectMedian(all, Cost::mebibytes).mebibytes()));
         return true;
     }
 
-    /** Runs each program once on this file, the imports with the jars of one build. */
+    /**
+     * Runs the FastCSV baseline, a dry run and a real import on one file. The two imports use the class path
+     * {@code jars}.
+     */
     private void measureRound(String file, String build, String jars) throws IOException, InterruptedException {
-        add("FastCSV alone", run(CLASS_PATH, MeasuredProcess.Fields.class.getName(), List.of(file), lines + " lines"));
-        List<String> dryRun = sales("import", file, "--dry-run");
-        add("`import --dry-run`" + build, run(jars, MAIN, dryRun, "\"sales\":" + lines + ","));
-        add("`import`" + build, run(jars, MAIN, sales("import", file), "\"recorded\":" + lines + ","));
+        recordCost(
+                "FastCSV alone",
+                runAndMeasure(
+                        CLASS_PATH, MeasuredProcess.FastCsvBaseline.class.getName(), List.of(file), lines + " lines"));
+        List<String> dryRun = buildSalesArguments("import", file, "--dry-run");
+        recordCost("`import --dry-run`" + build, runAndMeasure(jars, MAIN, dryRun, "\"sales\":" + lines + ","));
+        recordCost(
+                "`import`" + build,
+                runAndMeasure(jars, MAIN, buildSalesArguments("import", file), "\"recorded\":" + lines + ","));
     }
 
-    private void add(String program, Cost cost) {
+    private void recordCost(String program, Cost cost) {
         costs.computeIfAbsent(program, any -> new ArrayList<>()).add(cost);
     }
 
-    private List<String> sales(String... words) {
+    private List<String> buildSalesArguments(String... words) {
         return Arguments.of("sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
     }
 
@@ -130,11 +142,11 @@ public final class ImportBench extends Measurement {
     }
 
     /**
-     * Runs a program in a new JVM and returns what it used.
+     * Runs a program in a new JVM and returns its CPU time and peak memory.
      *
      * @param expected a part of the output that shows that the program did all its work
      */
-    private Cost run(String classPath, String mainClass, List<String> arguments, String expected)
+    private Cost runAndMeasure(String classPath, String mainClass, List<String> arguments, String expected)
             throws IOException, InterruptedException {
         Path cost = directory.resolve("cost");
         Path output = directory.resolve("output");

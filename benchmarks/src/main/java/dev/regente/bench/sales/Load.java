@@ -9,26 +9,26 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** A load generator. It runs concurrent clients that each repeat an operation, and measures throughput and latency. */
 final class Load {
-    /** The time limit for the last operation of each client. */
+    /** How long to wait, after the end of a measurement, for each client's last operation to finish. */
     private static final long LAST_OPERATION_MILLIS = 20_000;
 
-    /** A client that runs one operation at each call of {@link #next}. */
+    /** A client that runs one operation at each call of {@link #runOperation}. */
     interface Client extends AutoCloseable {
-        void next() throws IOException;
+        void runOperation() throws IOException;
 
         @Override
         default void close() {}
     }
 
-    /** Creates the client with this number. */
+    /** Creates the clients of a run, which are numbered from 0. */
     interface Clients {
-        Client client(int number) throws IOException;
+        Client create(int number) throws IOException;
     }
 
     /** The number of operations per second, and how long each took. */
     record Result(double perSecond, Timings times) {
         /** Returns the rate, median and 99th percentile as cells of a Markdown table. */
-        String cells() {
+        String formatCells() {
             return String.format(
                     Locale.ROOT, "%,.0f | %.2f | %.2f", perSecond, times.quantile(0.5), times.quantile(0.99));
         }
@@ -39,7 +39,7 @@ final class Load {
     /**
      * Runs {@code count} clients for {@code warmSeconds} of warm-up, and then measures them for {@code seconds}.
      *
-     * @throws IOException the first failure of a client
+     * @throws IOException if a client fails or does not finish in time
      */
     static Result run(int count, Clients clients, double warmSeconds, double seconds)
             throws IOException, InterruptedException {
@@ -50,7 +50,7 @@ final class Load {
         List<Thread> threads = new ArrayList<>();
         List<Client> running = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            Client client = clients.client(i);
+            Client client = clients.create(i);
             running.add(client);
             threads.add(new Thread(
                     () -> {
@@ -85,7 +85,7 @@ final class Load {
     private static Timings repeat(Client client, long begin, long end) throws IOException {
         Timings taken = new Timings();
         for (long before = System.nanoTime(); before < end; before = System.nanoTime()) {
-            client.next();
+            client.runOperation();
             long after = System.nanoTime();
             if (after >= begin && after < end) {
                 taken.addNanos(after - before);

@@ -35,8 +35,8 @@ public final class MeasuredProcess {
     }
 
     /** Splits a file into fields with FastCSV, and does nothing else. */
-    public static final class Fields {
-        private Fields() {}
+    public static final class FastCsvBaseline {
+        private FastCsvBaseline() {}
 
         public static void main(String[] arguments) throws IOException {
             try (CsvReader<CsvRecord> csv =

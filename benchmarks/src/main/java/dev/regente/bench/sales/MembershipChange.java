@@ -13,10 +13,13 @@ import java.util.concurrent.TimeoutException;
 /**
  * One membership change in a running cluster: a new node joins, or a node leaves permanently.
  *
- * @param node the id of that node
+ * @param node the id of the node that joins or leaves
  */
 record MembershipChange(boolean joins, int node) {
-    /** Three nodes grow to five, and shrink to three, of which none was there at the start. */
+    /**
+     * The sequence of changes that replaces every node: the cluster grows from three nodes to five and shrinks back to
+     * three.
+     */
     static final List<MembershipChange> ALL = List.of(
             new MembershipChange(true, 4),
             new MembershipChange(true, 5),
@@ -32,7 +35,7 @@ record MembershipChange(boolean joins, int node) {
         if (joins) {
             cluster.servers().processes().start(node);
         }
-        String peers = cluster.servers().addresses(cluster.ids());
+        String peers = cluster.servers().formatPeers(cluster.ids());
         Members members = Election.builder("sales")
                 .node(cluster.ids().get(0))
                 .peers(peers)
@@ -42,7 +45,8 @@ record MembershipChange(boolean joins, int node) {
         return CompletableFuture.runAsync(() -> {
             try {
                 if (joins) {
-                    members.add(node, cluster.servers().addresses(List.of(node)).substring(2), step -> {});
+                    members.add(
+                            node, cluster.servers().formatPeers(List.of(node)).substring(2), step -> {});
                 } else {
                     members.remove(node, step -> {});
                 }
@@ -53,7 +57,8 @@ record MembershipChange(boolean joins, int node) {
     }
 
     /** Waits until the change is done, and ends the process of a node that has left. */
-    void end(ChaosCluster cluster, CompletableFuture<Void> change) throws IOException, InterruptedException {
+    void awaitCompletion(ChaosCluster cluster, CompletableFuture<Void> change)
+            throws IOException, InterruptedException {
         try {
             change.get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException e) {

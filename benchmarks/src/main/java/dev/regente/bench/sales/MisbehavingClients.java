@@ -18,16 +18,21 @@ final class MisbehavingClients {
     private static final int RECEIVE_BUFFER = 4 * 1024;
 
     /**
-     * The behaviour of such a client.
+     * The behaviour of a group of clients.
      *
-     * @param first the text that it sends when it is connected
-     * @param then the text that it sends ten times a second after that
-     * @param reads whether it reads the answers
+     * @param count the number of clients
+     * @param first the text that each client sends after connecting
+     * @param then the text that each client sends ten times a second after that
+     * @param reads whether the clients read the responses
      */
     record Kind(int count, String first, String then, boolean reads) {
         /** Clients that request 20 MB at once, in 200 requests, and read no response. */
         static Kind slowReaders(int count) {
-            return new Kind(count, get("/api/openapi.json").repeat(200), get("/api/openapi.json"), false);
+            return new Kind(
+                    count,
+                    formatGetRequest("/api/openapi.json").repeat(200),
+                    formatGetRequest("/api/openapi.json"),
+                    false);
         }
 
         /** Clients that announce a body of 200 KB and send ten bytes a second. */
@@ -38,7 +43,7 @@ final class MisbehavingClients {
 
         /** Clients that send ten requests at once, ten times a second, and read all responses. */
         static Kind pipelining(int count) {
-            String many = get("/health/live").repeat(10);
+            String many = formatGetRequest("/health/live").repeat(10);
             return new Kind(count, many, many, true);
         }
 
@@ -47,7 +52,7 @@ final class MisbehavingClients {
             return new Kind(count, "", "", true);
         }
 
-        private static String get(String path) {
+        private static String formatGetRequest(String path) {
             return "GET " + path + " HTTP/1.1\r\nHost: client\r\n\r\n";
         }
     }
@@ -60,7 +65,7 @@ final class MisbehavingClients {
     private final Thread thread = new Thread(this::run, "misbehaving-clients");
     private volatile boolean closed;
 
-    /** Connects to a server on this machine. */
+    /** Starts a background thread that connects the clients to a server on this machine. */
     MisbehavingClients(int port, Kind kind) {
         this.port = port;
         this.kind = kind;
@@ -74,7 +79,7 @@ final class MisbehavingClients {
         while (!closed) {
             for (int i = 0; i < clients.length && !closed; i++) {
                 try {
-                    serve(i);
+                    sendAndReceive(i);
                 } catch (IOException e) {
                     close(i); // the server closed the connection
                 }
@@ -86,7 +91,7 @@ final class MisbehavingClients {
         }
     }
 
-    private void serve(int i) throws IOException {
+    private void sendAndReceive(int i) throws IOException {
         if (clients[i] == null) {
             clients[i] = SocketChannel.open();
             clients[i].setOption(StandardSocketOptions.SO_RCVBUF, RECEIVE_BUFFER);
@@ -118,7 +123,7 @@ final class MisbehavingClients {
         }
     }
 
-    /** Closes all connections for good. */
+    /** Closes all connections and stops reconnecting. */
     void disconnect() throws InterruptedException {
         closed = true;
         LockSupport.unpark(thread);

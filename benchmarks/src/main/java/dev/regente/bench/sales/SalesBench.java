@@ -64,7 +64,7 @@ public final class SalesBench extends Measurement {
     @Option(names = "--importers", defaultValue = "4", description = "Clients that import at once (4).")
     private int importers;
 
-    @Option(names = "--heap", defaultValue = "256m", description = "-Xmx of each server (256m).")
+    @Option(names = "--heap", defaultValue = "256m", description = "The maximum heap size of each server (256m).")
     private String heap;
 
     @Option(names = "--jvm", description = "One more option for the JVM of each server; may be repeated.")
@@ -76,8 +76,14 @@ public final class SalesBench extends Measurement {
     @Option(names = "--no-etcd", description = "Skip etcd, even if it is installed.")
     private boolean noEtcd;
 
-    /** The results of one round: records per second with fsync alone, sales, and writes to etcd (null without etcd). */
-    private record Round(double floor, Load.Result sales, Load.Result etcd) {
+    /**
+     * The results of one round.
+     *
+     * @param fsyncRate the records per second that the disk allows; see {@link FsyncBaseline}
+     * @param sales the result of the sales servers
+     * @param etcd the result of etcd, or null if etcd is not measured
+     */
+    private record Round(double fsyncRate, Load.Result sales, Load.Result etcd) {
         double ratio() {
             return sales.perSecond() / etcd.perSecond();
         }
@@ -89,24 +95,24 @@ public final class SalesBench extends Measurement {
         requireBetween("--batch", batch, 1, 1000);
         requireBetween("--importers", importers, 1, 1000);
         requireBetween("--rounds", rounds, 1, 1000);
-        Optional<Path> program = noEtcd ? Optional.empty() : Etcd.program();
+        Optional<Path> program = noEtcd ? Optional.empty() : Etcd.findProgram();
         report.begin(
                 "Sales per second",
                 "Clients, three sales servers and three etcd servers share the processors. Sales and etcd are measured"
                         + " alternately; the figures are medians. A sale or a put counts once a majority has it on disk."
                         + " *One fsync for all* is the limit of the disk if one fsync serves all clients."
                         + (program.isPresent() || noEtcd ? "" : " There is no etcd on the PATH."));
-        Path directory = newDirectory();
+        Path directory = createTemporaryDirectory();
         // These are the launcher's options for a server. Other JVM options are inherited from this process.
         List<String> options = Arguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).jvm(id -> options)) {
             cluster.processes().startAll();
             cluster.awaitPrincipal();
-            Load.run(maxClients(), SalesClients.sellers(cluster, "warm-up"), warmUp, 1);
+            Load.run(maxClients(), SalesClients.createSellers(cluster, "warm-up"), warmUp, 1);
             if (program.isPresent()) {
                 try (Etcd etcd = new Etcd(program.get(), directory.resolve("etcd"))) {
-                    Load.run(maxClients(), etcd.clients(), warmUp, 1);
-                    measureRounds(report, directory, cluster, etcd.clients());
+                    Load.run(maxClients(), etcd.createClients(), warmUp, 1);
+                    measureRounds(report, directory, cluster, etcd.createClients());
                 }
             } else {
                 measureRounds(report, directory, cluster, null);
@@ -127,45 +133,49 @@ public final class SalesBench extends Measurement {
 
     private void measureRounds(Report report, Path disk, SalesCluster cluster, Load.Clients etcd)
             throws IOException, InterruptedException {
-        report.columns(
+        report.beginTable(
                 "clients | one fsync for all | sales over HTTP | median ms | p99 ms | etcd put over HTTP | median ms"
                         + " | p99 ms | sales relative to etcd | least and most | relative to fsync");
         for (int count : clients) {
             List<Round> turns = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
-                Load.Clients sellers = SalesClients.sellers(cluster, "run-" + count + "-" + i);
+                Load.Clients sellers = SalesClients.createSellers(cluster, "run-" + count + "-" + i);
                 turns.add(new Round(
-                        FsyncBaseline.perSecond(disk, count, 1),
+                        FsyncBaseline.measureRecordsPerSecond(disk, count, 1),
                         Load.run(count, sellers, warm, seconds),
                         etcd == null ? null : Load.run(count, etcd, warm, seconds)));
             }
-            double floor = median(turns, Round::floor).floor();
-            Load.Result sales = median(turns, turn -> turn.sales().perSecond()).sales();
-            String beside = etcd == null ? "- | - | - | - | -" : etcdCells(turns);
-            report.row("%d | %,.0f | %s | %s | %.3f", count, floor, sales.cells(), beside, sales.perSecond() / floor);
+            double fsyncRate = selectMedian(turns, Round::fsyncRate).fsyncRate();
+            Load.Result sales =
+                    selectMedian(turns, turn -> turn.sales().perSecond()).sales();
+            String beside = etcd == null ? "- | - | - | - | -" : formatEtcdCells(turns);
+            report.addRow(
+                    "%d | %,.0f | %s | %s | %.3f",
+                    count, fsyncRate, sales.formatCells(), beside, sales.perSecond() / fsyncRate);
         }
     }
 
-    private static String etcdCells(List<Round> turns) {
+    private static String formatEtcdCells(List<Round> turns) {
         double[] ratios = turns.stream().mapToDouble(Round::ratio).sorted().toArray();
-        String puts = median(turns, turn -> turn.etcd().perSecond()).etcd().cells();
-        double median = median(turns, Round::ratio).ratio();
+        String puts =
+                selectMedian(turns, turn -> turn.etcd().perSecond()).etcd().formatCells();
+        double median = selectMedian(turns, Round::ratio).ratio();
         return String.format(
                 Locale.ROOT, "%s | %.2f | %.2f to %.2f", puts, median, ratios[0], ratios[ratios.length - 1]);
     }
 
     private void measureImports(Report report, SalesCluster cluster) throws IOException, InterruptedException {
-        Load.Clients clients = SalesClients.importers(cluster, "import", batch);
+        Load.Clients clients = SalesClients.createImporters(cluster, "import", batch);
         Load.Result result = Load.run(importers, clients, warmUp, importSeconds);
-        long behind = lag(cluster);
+        long behind = fetchReplicationLag(cluster);
         long began = System.nanoTime();
-        while (lag(cluster) > 0 && System.nanoTime() - began < 60_000_000_000L) {
-            Pause.millis(10);
+        while (fetchReplicationLag(cluster) > 0 && System.nanoTime() - began < 60_000_000_000L) {
+            Pause.sleepMillis(10);
         }
         double caughtUp = (System.nanoTime() - began) / 1e6;
-        report.columns("imported in batches of | clients | sales a second | a batch, median ms | p99 ms"
+        report.beginTable("imported in batches of | clients | sales a second | a batch, median ms | p99 ms"
                 + " | entries that the slowest log was behind | complete after, ms");
-        report.row(
+        report.addRow(
                 "%d | %d | %,.0f | %.1f | %.1f | %d | %.0f",
                 batch,
                 importers,
@@ -177,7 +187,7 @@ public final class SalesBench extends Measurement {
     }
 
     /** Returns how many entries the slowest node is behind. */
-    private static long lag(SalesCluster cluster) throws IOException {
+    private static long fetchReplicationLag(SalesCluster cluster) throws IOException {
         try (HttpConnection connection = cluster.connect()) {
             return LAG.matcher(connection.get("/api/cluster", null).body())
                     .results()
@@ -188,14 +198,14 @@ public final class SalesBench extends Measurement {
     }
 
     private void measureReplica(Report report, Path directory) throws IOException, InterruptedException {
-        report.columns(
+        report.beginTable(
                 "clients | the replicated log alone, per second | median ms | p99 ms | relative to one fsync for all");
         try (StandaloneReplica replica = new StandaloneReplica(directory)) {
-            Load.run(maxClients(), number -> replica.client(), warmUp, 1);
+            Load.run(maxClients(), number -> replica.createClient(), warmUp, 1);
             for (int count : clients) {
-                double floor = FsyncBaseline.perSecond(directory, count, 1);
-                Load.Result result = Load.run(count, number -> replica.client(), warm, 2 * seconds);
-                report.row("%d | %s | %.3f", count, result.cells(), result.perSecond() / floor);
+                double fsyncRate = FsyncBaseline.measureRecordsPerSecond(directory, count, 1);
+                Load.Result result = Load.run(count, number -> replica.createClient(), warm, 2 * seconds);
+                report.addRow("%d | %s | %.3f", count, result.formatCells(), result.perSecond() / fsyncRate);
             }
         }
     }

@@ -6,7 +6,7 @@ import java.util.function.LongFunction;
 
 /** Load-test clients that record or import generated sales on the principal (the preferred coordinator). */
 final class SalesClients {
-    /** The amount of each sale of {@link #sale}. */
+    /** The amount in cents of each sale built by {@link #buildSaleJson}. */
     static final long CENTS = 1_990;
 
     private static final String[] STORES = {
@@ -18,12 +18,12 @@ final class SalesClients {
     private SalesClients() {}
 
     /** Returns a sale as the body of a request. */
-    static String sale(String id) {
+    static String buildSaleJson(String id) {
         return "{\"id\":\"" + id + "\",\"store\":\"martins-1\",\"amount\":\"19,90\"}";
     }
 
     /** Returns several sales as the body of a request. Three batches share a date; dates ascend as in a file. */
-    static String batch(String id, long number, int sales) {
+    static String buildBatchJson(String id, long number, int sales) {
         LocalDate date = FIRST.plusDays(number / 3 % 4_000);
         StringBuilder text = new StringBuilder("{\"id\":\"" + id + "\",\"sales\":[");
         for (int i = 0; i < sales; i++) {
@@ -37,27 +37,31 @@ final class SalesClients {
     }
 
     /** Returns clients that record one sale after the other, under ids that begin with {@code run}. */
-    static Load.Clients sellers(SalesCluster cluster, String run) throws IOException {
-        String token = cluster.sellerToken();
-        return number -> poster(cluster, token, "/api/sales", next -> sale(run + "-" + number + "-" + next));
+    static Load.Clients createSellers(SalesCluster cluster, String run) throws IOException {
+        String token = cluster.logInAsSeller();
+        return number -> createPostingClient(
+                cluster, token, "/api/sales", next -> buildSaleJson(run + "-" + number + "-" + next));
     }
 
     /** Returns clients that import one batch after the other. */
-    static Load.Clients importers(SalesCluster cluster, String run, int batch) throws IOException {
-        String token = cluster.managerToken();
-        return number ->
-                poster(cluster, token, "/api/batches", next -> batch(run + "-" + number + "-" + next, next, batch));
+    static Load.Clients createImporters(SalesCluster cluster, String run, int batch) throws IOException {
+        String token = cluster.logInAsManager();
+        return number -> createPostingClient(
+                cluster, token, "/api/batches", next -> buildBatchJson(run + "-" + number + "-" + next, next, batch));
     }
 
-    /** Returns a client that posts one body after the other on its own connection. Each must be recorded. */
-    private static Load.Client poster(SalesCluster cluster, String token, String path, LongFunction<String> bodies)
-            throws IOException {
+    /**
+     * Returns a client that posts one body after the other on its own connection. The client throws unless the server
+     * answers with status 201.
+     */
+    private static Load.Client createPostingClient(
+            SalesCluster cluster, String token, String path, LongFunction<String> bodies) throws IOException {
         HttpConnection connection = cluster.connectForLoad();
         return new Load.Client() {
             private long next;
 
             @Override
-            public void next() throws IOException {
+            public void runOperation() throws IOException {
                 HttpConnection.Answer answer = connection.post(path, token, bodies.apply(next++));
                 if (answer.status() != 201) {
                     throw new IOException("answered " + answer.status() + " " + answer.body());

@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Sales servers with the sample data, each in its own process on this machine. The highest id is the principal. */
+/**
+ * Sales servers with the sample data, each in its own process on this machine. The node with the highest id is the
+ * principal, which is the preferred coordinator.
+ */
 public final class SalesCluster implements AutoCloseable {
     private static final String SELLER = "45678901234";
     private static final String MANAGER = "56789012345";
@@ -32,7 +35,7 @@ public final class SalesCluster implements AutoCloseable {
     private IntFunction<List<String>> prefix = id -> List.of();
     private String mainClass = "dev.regente.cli.Main";
 
-    /** Chooses ports, but starts no node. Data and logs go to this directory. */
+    /** Creates a cluster on free ports, without starting any node. Data and logs go to {@code directory}. */
     public SalesCluster(Path directory, int size) throws IOException {
         this(directory, size, FreePorts.find(2 * size));
     }
@@ -49,13 +52,13 @@ public final class SalesCluster implements AutoCloseable {
         int all = ports.size() / 2;
         httpPorts = ports.subList(0, all);
         electionPorts = ports.subList(all, 2 * all);
-        processes = new ProcessCluster(directory, all, this::command);
-        String first = addresses(processes.ids().subList(0, size));
-        peers = id -> id <= size ? first : first + "," + addresses(List.of(id)) + "/observer";
+        processes = new ProcessCluster(directory, all, this::buildCommand);
+        String first = formatPeers(processes.ids().subList(0, size));
+        peers = id -> id <= size ? first : first + "," + formatPeers(List.of(id)) + "/observer";
     }
 
     /** Returns the election addresses of these nodes in the format of {@code --peers}. */
-    String addresses(List<Integer> nodes) {
+    String formatPeers(List<Integer> nodes) {
         return nodes.stream()
                 .map(id -> id + "=127.0.0.1:" + electionPorts.get(id - 1))
                 .collect(Collectors.joining(","));
@@ -86,7 +89,7 @@ public final class SalesCluster implements AutoCloseable {
         return this;
     }
 
-    private List<String> command(int id) {
+    private List<String> buildCommand(int id) {
         boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // ChaosNode does that itself
         List<String> options = Arguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
         return Arguments.of(prefix.apply(id), ProcessCluster.java(options, mainClass, arguments(directory, id)));
@@ -148,7 +151,7 @@ public final class SalesCluster implements AutoCloseable {
         return new HttpConnection(port(principal()));
     }
 
-    /** Opens a connection without time limits for {@link Load}, which has its own. */
+    /** Opens a connection to the principal without timeouts, for {@link Load}, which applies its own time limit. */
     HttpConnection connectForLoad() throws IOException {
         return new HttpConnection(port(principal()), 0);
     }
@@ -162,7 +165,7 @@ public final class SalesCluster implements AutoCloseable {
         long end = System.nanoTime() + READY_NANOS;
         while (true) {
             try {
-                managerToken();
+                logInAsManager();
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() > end) {
@@ -171,22 +174,22 @@ public final class SalesCluster implements AutoCloseable {
                                     + processes.lastLines(principal()),
                             e);
                 }
-                Pause.millis(200);
+                Pause.sleepMillis(200);
             }
         }
     }
 
     /** Logs in as a sample seller, and returns the session token. */
-    String sellerToken() throws IOException {
-        return token(SELLER);
+    String logInAsSeller() throws IOException {
+        return logIn(SELLER);
     }
 
     /** Logs in as the sample manager, and returns the session token. */
-    String managerToken() throws IOException {
-        return token(MANAGER);
+    String logInAsManager() throws IOException {
+        return logIn(MANAGER);
     }
 
-    private String token(String cpf) throws IOException {
+    private String logIn(String cpf) throws IOException {
         try (HttpConnection connection = connect()) {
             HttpConnection.Answer answer =
                     connection.post("/api/session", null, "{\"cpf\":\"" + cpf + "\",\"password\":\"demo\"}");

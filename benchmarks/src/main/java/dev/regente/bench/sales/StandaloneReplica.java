@@ -38,7 +38,7 @@ final class StandaloneReplica implements AutoCloseable {
 
     private final List<Election> elections = new ArrayList<>();
 
-    /** Released when the principal, the last node, accepts entries. */
+    /** Released when the principal (the preferred leader, which is the last node) accepts entries. */
     private final CountDownLatch serving = new CountDownLatch(1);
 
     private ReplicaRequests<Long> requests;
@@ -56,7 +56,7 @@ final class StandaloneReplica implements AutoCloseable {
                         .safety(Safety.TOKENS)
                         .preemption(Preemption.afterStable(Duration.ofSeconds(1)))
                         .data(directory.resolve("node-" + id));
-                elections.add(open(id, builder).start());
+                elections.add(buildElection(id, builder).start());
             }
         } catch (ElectionStartException e) {
             close();
@@ -65,7 +65,7 @@ final class StandaloneReplica implements AutoCloseable {
         serving.await();
     }
 
-    private Election open(int id, ElectionBuilder builder) {
+    private Election buildElection(int id, ElectionBuilder builder) {
         ReplicaKernel kernel = new ReplicaKernel(
                 builder.build().config().roster(),
                 NodeId.of(id),
@@ -76,7 +76,7 @@ final class StandaloneReplica implements AutoCloseable {
         Attachment<ReplicaMessage> replica = ReplicaWiring.attachment(kernel);
         replica.tap(notice -> {
             compactIfDue(notice, replica);
-            return id < NODES || handle(notice);
+            return id < NODES || handleNotice(notice);
         });
         Election election = builder.asksBeforeHandOff().attach(replica).build();
         requests = new ReplicaRequests<>(replica::request);
@@ -91,7 +91,7 @@ final class StandaloneReplica implements AutoCloseable {
     }
 
     /** Handles the notices of the principal's replica, on its event loop. */
-    private boolean handle(Notice notice) {
+    private boolean handleNotice(Notice notice) {
         if (notice instanceof ReplicaNotice.Committed committed) {
             requests.complete(committed.ownRequest(), committed.index());
         } else if (notice instanceof ReplicaNotice.RequestRefused refused) {
@@ -103,7 +103,7 @@ final class StandaloneReplica implements AutoCloseable {
     }
 
     /** Returns a client that proposes entries of 256 bytes, each when the previous one is committed. */
-    Load.Client client() {
+    Load.Client createClient() {
         Value.Bytes entry = Value.of(new byte[256]);
         return () -> {
             try {

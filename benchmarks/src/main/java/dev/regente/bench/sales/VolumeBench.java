@@ -44,7 +44,10 @@ public final class VolumeBench extends Measurement {
     private static final String[] STORES = {"max-atacado-sul", "atakadao-norte", "martins-1", "martins-2"};
     private static final Cpf ANA = new Cpf("45678901234");
 
-    /** The queried period. Begins and ends within a month, so that queries add up both months and days. */
+    /**
+     * The queried period. It begins and ends in the middle of a month, so that queries must add up both monthly and
+     * daily totals.
+     */
     private static final Period PERIOD = new Period(LocalDate.of(2016, 1, 20), LocalDate.of(2023, 2, 10));
 
     @Option(names = "--sales", defaultValue = "10000000", description = "Number of sales (default: ${DEFAULT-VALUE}).")
@@ -54,32 +57,32 @@ public final class VolumeBench extends Measurement {
     protected boolean measure(Report report) throws IOException {
         requireBetween("--sales", (double) sales, BATCH, 1_000_000_000);
         report.begin("Large volumes", "One node's state in a process of its own, with the heap that this program has.");
-        report.columns("measurement | ");
-        Path directory = newDirectory();
+        report.beginTable("measurement | ");
+        Path directory = createTemporaryDirectory();
         Path file = directory.resolve("sales.db");
         long began = System.nanoTime();
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
-            fill(database);
+            insertSales(database);
         }
-        report.row("sales written per second | %,.0f", sales / ((System.nanoTime() - began) / 1e9));
-        report.row("size of the file, MB | %,.0f", Files.size(file) / 1e6);
+        report.addRow("sales written per second | %,.0f", sales / ((System.nanoTime() - began) / 1e9));
+        report.addRow("size of the file, MB | %,.0f", Files.size(file) / 1e6);
         began = System.nanoTime();
         try (SalesDatabase database = SalesDatabase.open(file, "n1")) {
-            report.row("time to open, ms | %.0f", (System.nanoTime() - began) / 1e6);
-            query(report, database);
-            copyWhileServing(report, database, directory.resolve("copy.db"));
+            report.addRow("time to open, ms | %.0f", (System.nanoTime() - began) / 1e6);
+            measureQueries(report, database);
+            measureSnapshot(report, database, directory.resolve("copy.db"));
         }
-        report.row("largest heap allowed, MB | %d", Runtime.getRuntime().maxMemory() / 1_000_000);
+        report.addRow("largest heap allowed, MB | %d", Runtime.getRuntime().maxMemory() / 1_000_000);
         return true;
     }
 
-    private void fill(SalesDatabase database) {
+    private void insertSales(SalesDatabase database) {
         long index = 1;
         database.apply(
                 List.of(new SalesDatabase.CommittedEntry(index, CommandCodec.encode(DemoData.seed("no login")))));
         List<SalesDatabase.CommittedEntry> entries = new ArrayList<>();
         for (long done = 0; done < sales; done += BATCH) {
-            entries.add(new SalesDatabase.CommittedEntry(++index, batch(done)));
+            entries.add(new SalesDatabase.CommittedEntry(++index, encodeBatch(done)));
             if (entries.size() == BATCHES_PER_TRANSACTION) {
                 database.apply(entries);
                 entries.clear();
@@ -88,7 +91,7 @@ public final class VolumeBench extends Measurement {
         database.apply(entries);
     }
 
-    private Value.Bytes batch(long from) {
+    private Value.Bytes encodeBatch(long from) {
         LocalDate date = FIRST.plusDays(from * 3_650 / sales);
         List<Sale> batch = new ArrayList<>();
         for (long i = from; i < from + BATCH; i++) {
@@ -99,7 +102,7 @@ public final class VolumeBench extends Measurement {
                 "batch-" + from, Value.of(new byte[] {1}), batch, FIRST.plusDays(4_000), ANA, 1));
     }
 
-    private static void query(Report report, SalesDatabase database) {
+    private static void measureQueries(Report report, SalesDatabase database) {
         SaleFilter page = new SaleFilter(
                 PERIOD,
                 Optional.empty(),
@@ -123,7 +126,7 @@ public final class VolumeBench extends Measurement {
                 database.read(query);
                 taken.addNanos(System.nanoTime() - began);
             }
-            report.row("%s, median ms | %.2f", what, taken.quantile(0.5));
+            report.addRow("%s, median ms | %.2f", what, taken.quantile(0.5));
         });
     }
 
@@ -131,7 +134,7 @@ public final class VolumeBench extends Measurement {
      * Alternates between applying a sale and running a query while a snapshot is written, and reports the longest
      * delays.
      */
-    private static void copyWhileServing(Report report, SalesDatabase database, Path copy) {
+    private static void measureSnapshot(Report report, SalesDatabase database, Path copy) {
         long began = System.nanoTime();
         CompletableFuture<Long> copied = CompletableFuture.supplyAsync(() -> {
             database.copyTo(copy);
@@ -152,8 +155,8 @@ public final class VolumeBench extends Measurement {
             queries.addNanos(System.nanoTime() - before);
             LockSupport.parkNanos(PACE_NANOS);
         }
-        report.row("copy for another node, ms | %.0f", copied.join() / 1e6);
-        report.row("longest sale during the copy, ms | %.1f", applies.quantile(1));
-        report.row("longest query during the copy, ms | %.1f", queries.quantile(1));
+        report.addRow("copy for another node, ms | %.0f", copied.join() / 1e6);
+        report.addRow("longest sale during the copy, ms | %.1f", applies.quantile(1));
+        report.addRow("longest query during the copy, ms | %.1f", queries.quantile(1));
     }
 }

@@ -43,10 +43,10 @@ public abstract class Measurement implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
-        Report report = Report.of(spec, baseDirectory());
+        Report report = Report.of(spec, ensureBaseDirectory());
         try {
             boolean passed = measure(report);
-            report.end(out);
+            report.finish(out);
             if (passed) {
                 for (Path directory : directories) {
                     Directories.delete(directory);
@@ -59,12 +59,12 @@ public abstract class Measurement implements Callable<Integer> {
     }
 
     /** Creates a directory for data and logs. It is deleted after a successful measurement. */
-    protected final Path newDirectory() throws IOException {
-        directories.add(Files.createTempDirectory(baseDirectory(), "regente-bench-"));
+    protected final Path createTemporaryDirectory() throws IOException {
+        directories.add(Files.createTempDirectory(ensureBaseDirectory(), "regente-bench-"));
         return directories.get(directories.size() - 1);
     }
 
-    private Path baseDirectory() throws IOException {
+    private Path ensureBaseDirectory() throws IOException {
         return Files.createDirectories(dir == null ? Path.of(System.getProperty("java.io.tmpdir")) : dir);
     }
 
@@ -81,14 +81,14 @@ public abstract class Measurement implements Callable<Integer> {
     }
 
     /** Returns the result whose {@code figure} is the median. For an even number of results, returns the upper median. */
-    protected static <T> T median(List<T> results, ToDoubleFunction<T> figure) {
+    protected static <T> T selectMedian(List<T> results, ToDoubleFunction<T> figure) {
         return results.stream()
                 .sorted(Comparator.comparingDouble(figure))
                 .toList()
                 .get(results.size() / 2);
     }
 
-    /** Prints a warning to standard error, such as the reason of a failed trial. */
+    /** Prints a warning to standard error, such as the reason for a failed trial. */
     protected final void warn(String text) {
         spec.commandLine().getErr().println(spec.qualifiedName() + ": " + text);
         spec.commandLine().getErr().flush();

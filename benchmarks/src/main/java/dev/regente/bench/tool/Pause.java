@@ -9,8 +9,8 @@ public final class Pause {
 
     private Pause() {}
 
-    /** Waits for this many milliseconds. */
-    public static void millis(long time) throws InterruptedException {
+    /** Blocks for {@code time} milliseconds. */
+    public static void sleepMillis(long time) throws InterruptedException {
         NEVER.await(time, TimeUnit.MILLISECONDS);
     }
 }

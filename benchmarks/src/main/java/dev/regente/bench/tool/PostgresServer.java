@@ -37,7 +37,7 @@ public final class PostgresServer implements AutoCloseable {
     /**
      * Creates a database in this directory and starts its server.
      *
-     * @throws IOException with the message of PostgreSQL, such as that it does not run as root
+     * @throws IOException if PostgreSQL fails to start, for example because it refuses to run as root
      */
     public PostgresServer(Path directory) throws IOException, InterruptedException {
         Path data = directory.resolve("data");
@@ -76,12 +76,12 @@ public final class PostgresServer implements AutoCloseable {
                 if (i == CONNECT_ATTEMPTS || !server.runs(1)) {
                     throw new SQLException(e.getMessage() + "; " + server.lastLines(1), e);
                 }
-                Pause.millis(100);
+                Pause.sleepMillis(100);
             }
         }
     }
 
-    /** Returns the JDBC URL for the nodes, as their option {@code --store} takes it. */
+    /** Returns the JDBC URL to pass to the nodes' {@code --store} option. */
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/sales?user=sales";
     }
@@ -95,7 +95,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Counts the statements in new sessions of the nodes from now on. Returns the counter. */
-    public LongSupplier countStatements() throws SQLException {
+    public LongSupplier startCountingStatements() throws SQLException {
         LongAdder statements = new LongAdder();
         server.listener((id, line) -> {
             if (isStatement(line)) {
@@ -106,18 +106,18 @@ public final class PostgresServer implements AutoCloseable {
         return statements::sum;
     }
 
-    /** Returns whether a line of the server's log records a statement that {@link #countStatements} counts. */
+    /** Returns whether a line of the server's log records a statement that {@link #startCountingStatements} counts. */
     static boolean isStatement(String line) {
         return STATEMENT.matcher(line).find();
     }
 
-    /** Ends the sessions of all nodes, and rejects new ones with the error 53300. */
+    /** Ends the sessions of all nodes, and rejects new ones with SQLSTATE 53300 (too many connections). */
     public void refuseConnections() throws SQLException {
         execute("ALTER ROLE sales CONNECTION LIMIT 0", END_SESSIONS);
         repairs.add("ALTER ROLE sales CONNECTION LIMIT -1");
     }
 
-    /** Makes every write fail with the error 53100. */
+    /** Makes every write fail with SQLSTATE 53100 (disk full). */
     public void fillDisk() throws SQLException {
         List<String> tables = new ArrayList<>();
         try (Statement statement = administrator.createStatement();
@@ -127,7 +127,8 @@ public final class PostgresServer implements AutoCloseable {
                 tables.add(names.getString(1));
             }
         }
-        // one table at a time: a single transaction for all tables could deadlock with a node's transaction
+        // Change one table at a time, because a single transaction for all tables could deadlock with a node's
+        // transaction.
         for (String table : tables) {
             execute("CREATE TRIGGER disk_full BEFORE INSERT OR UPDATE OR DELETE ON " + table
                     + " FOR EACH STATEMENT EXECUTE FUNCTION disk_full()");
@@ -135,17 +136,17 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Makes the database read-only: every write fails with the error 25006. */
+    /** Makes the database read-only: every write fails with SQLSTATE 25006 (read-only transaction). */
     public void forbidWrites() throws SQLException {
         execute("ALTER ROLE sales SET default_transaction_read_only = on", END_SESSIONS);
         repairs.add("ALTER ROLE sales RESET default_transaction_read_only");
         repairs.add(END_SESSIONS);
     }
 
-    /** Kills the server, and starts it again after this time. */
+    /** Kills the server, and starts it again after {@code downMillis} milliseconds. */
     public void restart(long downMillis) throws IOException, InterruptedException, SQLException {
         server.kill(1);
-        Pause.millis(downMillis);
+        Pause.sleepMillis(downMillis);
         server.start(1);
         administrator = connect("sales");
     }
@@ -160,7 +161,7 @@ public final class PostgresServer implements AutoCloseable {
     }
 
     /** Ends all faults. */
-    public void repair() throws SQLException {
+    public void undoFaults() throws SQLException {
         execute(repairs.toArray(String[]::new));
         repairs.clear();
     }

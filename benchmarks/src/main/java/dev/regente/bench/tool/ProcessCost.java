@@ -9,8 +9,8 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
- * The resources that a process has used so far. Memory, threads and bytes are 0 if the system does not report them;
- * Linux does.
+ * The resources that a process has used so far. Memory, threads and bytes are 0 unless the operating system reports
+ * them, as Linux does.
  *
  * @param cpu processor time; Linux counts it in steps of 10 ms
  * @param residentKib memory in RAM
@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
  */
 public record ProcessCost(long atNanos, Duration cpu, long residentKib, long threads, long writtenBytes) {
 
-    /** The mean of several processes: processor time and bytes per second, memory and threads at the end. */
+    /**
+     * The mean usage of several processes. CPU time and bytes are rates per second; memory and threads are the values
+     * at the end of the measurement.
+     */
     public record Mean(double cpuMillis, double bytes, double residentMib, double threads) {}
 
     /** Returns the resources that a process has used so far. */
@@ -39,15 +42,15 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
     }
 
     /** Returns the mean usage between two measurements. Both lists must have the same processes in the same order. */
-    public static Mean mean(List<ProcessCost> before, List<ProcessCost> after) {
+    public static Mean computeMean(List<ProcessCost> before, List<ProcessCost> after) {
         return new Mean(
-                meanPerSecond(before, after, cost -> cost.cpu.toNanos() / 1e6),
-                meanPerSecond(before, after, cost -> cost.writtenBytes),
+                computeMeanPerSecond(before, after, cost -> cost.cpu.toNanos() / 1e6),
+                computeMeanPerSecond(before, after, cost -> cost.writtenBytes),
                 after.stream().mapToLong(ProcessCost::residentKib).average().orElse(0) / 1024,
                 after.stream().mapToLong(ProcessCost::threads).average().orElse(0));
     }
 
-    private static double meanPerSecond(
+    private static double computeMeanPerSecond(
             List<ProcessCost> before, List<ProcessCost> after, ToDoubleFunction<ProcessCost> of) {
         return IntStream.range(0, after.size())
                 .mapToDouble(i -> (of.applyAsDouble(after.get(i)) - of.applyAsDouble(before.get(i)))
@@ -56,7 +59,7 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
                 .orElse(0);
     }
 
-    /** Returns the number after a name in a file of {@code /proc}; 0 if there is none. */
+    /** Returns the number after a name in a file below {@code /proc}, or 0 if the file or the name is missing. */
     public static long readProcField(Path file, String name) {
         try {
             return Files.readAllLines(file).stream()

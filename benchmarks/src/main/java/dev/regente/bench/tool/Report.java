@@ -22,7 +22,7 @@ public final class Report {
      * Creates an empty page.
      *
      * @param command the command that reproduces this page
-     * @param data the directory in which the measured programs write; null if they write nothing
+     * @param data the directory in which the measured programs write, or null if they write nothing
      */
     Report(PrintWriter out, String command, Path data) {
         this.out = out;
@@ -39,7 +39,7 @@ public final class Report {
     }
 
     /** Adds a line. */
-    public void line(String text) {
+    public void addLine(String text) {
         page.append(text).append('\n');
         out.println(text);
         out.flush();
@@ -52,29 +52,32 @@ public final class Report {
 
     /** Begins the page, with {@code preparation} as a paragraph above the command unless it is empty. */
     public void begin(String title, String preparation, String explanation) throws IOException {
-        line("# " + title + "\n");
+        addLine("# " + title + "\n");
         if (!preparation.isEmpty()) {
-            line(preparation + "\n");
+            addLine(preparation + "\n");
         }
-        line("```\n" + command + "\n```\n");
-        line(System.getProperty("os.name") + " " + System.getProperty("os.arch") + ", "
+        addLine("```\n" + command + "\n```\n");
+        addLine(System.getProperty("os.name") + " " + System.getProperty("os.arch") + ", "
                 + Runtime.getRuntime().availableProcessors() + " processors, Java " + Runtime.version()
                 + (data == null ? "" : ", data on " + Files.getFileStore(data).type()) + ".");
-        line("\n" + explanation);
+        addLine("\n" + explanation);
     }
 
-    /** Begins a table. The names are separated by {@code " | "}. */
-    public void columns(String names) {
-        line("\n| " + names + " |\n|" + "---|".repeat(names.split("\\|").length));
+    /** Begins a table. The column headings in {@code names} are separated by {@code " | "}. */
+    public void beginTable(String names) {
+        addLine("\n| " + names + " |\n|" + "---|".repeat(names.split("\\|").length));
     }
 
     /** Adds a row to the table, with a format of {@link String#format} that separates the cells by {@code " | "}. */
-    public void row(String format, Object... values) {
-        line("| " + String.format(Locale.ROOT, format, values) + " |");
+    public void addRow(String format, Object... values) {
+        addLine("| " + String.format(Locale.ROOT, format, values) + " |");
     }
 
-    /** Prints how busy the machine was, which is not part of the page. Writes the page unless the file is null. */
-    public void end(Path file) throws IOException {
+    /**
+     * Prints the system load average, which is not part of the page, and saves the page to {@code file} unless that is
+     * null.
+     */
+    public void finish(Path file) throws IOException {
         double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
         if (load >= 0) {
             out.printf(Locale.ROOT, "%nLoad of the machine in the last minute: %.2f.%n", load);

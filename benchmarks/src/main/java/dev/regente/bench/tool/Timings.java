@@ -19,7 +19,7 @@ public final class Timings extends Sample {
     }
 
     /** Returns median, 99th percentile and maximum as three cells of a table. */
-    public String cells() {
+    public String formatCells() {
         return size() == 0
                 ? "- | - | -"
                 : String.format(Locale.ROOT, "%.1f | %.1f | %.1f", quantile(0.5), quantile(0.99), quantile(1));

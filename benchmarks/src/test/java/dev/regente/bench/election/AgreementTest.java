@@ -20,18 +20,18 @@ class AgreementTest {
 
     @Test
     void agreementIsReachedWithLastNeededReport() {
-        assertThat(NodeCluster.firstAgreement(REPORTS, 2, 2, 100)).isEqualTo(OptionalLong.of(175));
-        assertThat(NodeCluster.firstAgreement(REPORTS, 1, 2, 100)).isEqualTo(OptionalLong.of(160));
+        assertThat(NodeCluster.findFirstAgreement(REPORTS, 2, 2, 100)).isEqualTo(OptionalLong.of(175));
+        assertThat(NodeCluster.findFirstAgreement(REPORTS, 1, 2, 100)).isEqualTo(OptionalLong.of(160));
     }
 
     @Test
     void earlierAgreementCountsOnlyWithLaterReport() {
-        assertThat(NodeCluster.firstAgreement(REPORTS, 2, 3, 100)).isEmpty();
-        assertThat(NodeCluster.firstAgreement(REPORTS, 2, 2, 176)).isEqualTo(OptionalLong.of(210));
+        assertThat(NodeCluster.findFirstAgreement(REPORTS, 2, 3, 100)).isEmpty();
+        assertThat(NodeCluster.findFirstAgreement(REPORTS, 2, 2, 176)).isEqualTo(OptionalLong.of(210));
     }
 
     @Test
     void thereIsNoAgreementOnUnreportedLeader() {
-        assertThat(NodeCluster.firstAgreement(REPORTS, 1, 1, 0)).isEmpty();
+        assertThat(NodeCluster.findFirstAgreement(REPORTS, 1, 1, 0)).isEmpty();
     }
 }

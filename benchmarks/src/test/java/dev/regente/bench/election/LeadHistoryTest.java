@@ -18,7 +18,7 @@ class LeadHistoryTest {
         led("1.1", 1, 20, 30);
         history.recordElection("2.1", 2);
         led("2.1", 2, 30, 40);
-        assertThat(history.violations(true)).isEmpty();
+        assertThat(history.findViolations(true)).isEmpty();
         assertThat(history.lastLeader()).isEqualTo("2.1");
         assertThat(history.tokenCount()).isEqualTo(2);
     }
@@ -27,7 +27,8 @@ class LeadHistoryTest {
     void tokenOfTwoProcessesIsFound() {
         history.recordElection("1.1", 7);
         history.recordElection("1.2", 7);
-        assertThat(history.violations(false)).containsExactly("token 7 was issued twice: to process 1.1 and to 1.2");
+        assertThat(history.findViolations(false))
+                .containsExactly("token 7 was issued twice: to process 1.1 and to 1.2");
     }
 
     /** The reports of one process may come after those of another one, and a long lead may contain several others. */
@@ -36,7 +37,7 @@ class LeadHistoryTest {
         led("3.1", 3, 90, 95);
         led("1.1", 1, 10, 100);
         led("2.1", 2, 20, 30);
-        assertThat(history.violations(true)).hasSize(2);
-        assertThat(history.violations(false)).isEmpty();
+        assertThat(history.findViolations(true)).hasSize(2);
+        assertThat(history.findViolations(false)).isEmpty();
     }
 }

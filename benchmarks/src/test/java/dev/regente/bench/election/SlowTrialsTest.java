@@ -21,14 +21,14 @@ class SlowTrialsTest {
         SlowTrials slow = new SlowTrials();
         Timings all = new Timings();
         for (int millis : new int[] {10, 10, 10, 50, 51}) {
-            slow.begin();
+            slow.onTrialStarted();
             all.add(millis);
-            slow.end(millis, "; event " + millis);
+            slow.onTrialFinished(millis, "; event " + millis);
         }
         StringWriter out = new StringWriter();
         CommandLine line = new CommandLine(new Bench()).setOut(new PrintWriter(out));
         line.parseArgs();
-        slow.report(Report.of(line.getCommandSpec(), null), new Kind("ring", "tokens", 3, "kill"), all);
+        slow.reportOutliers(Report.of(line.getCommandSpec(), null), new Kind("ring", "tokens", 3, "kill"), all);
         assertThat(out.toString())
                 .startsWith("\n51 ms, ring of 3 nodes, kill: longest stall of the machine ")
                 .endsWith(" ms; event 51\n")
@@ -37,7 +37,7 @@ class SlowTrialsTest {
 
     @Test
     void commandOfTheUserGetsNumberAddressesAndDirectory() {
-        assertThat(NodePrograms.userProgram(" java -jar app.jar  --id={id} --peers={peers} {data} ")
+        assertThat(NodePrograms.createUserCommand(" java -jar app.jar  --id={id} --peers={peers} {data} ")
                         .of(2, "1=a:1,2=b:2", java.nio.file.Path.of("d", "n2")))
                 .containsExactly(
                         "java",

@@ -16,8 +16,8 @@ class ChaosRunTest {
                 .mapToObj(endNanos ->
                         SaleCall.recording("a client", "s" + endNanos, 5, Answer.DONE, endNanos - 1, endNanos))
                 .toList();
-        assertThat(ChaosRun.longestGapNanos(calls, 15, 95)).isEqualTo(70);
-        assertThat(ChaosRun.longestGapNanos(calls, 0, 15)).isEqualTo(10);
-        assertThat(ChaosRun.longestGapNanos(calls, 100, 400)).isEqualTo(300);
+        assertThat(ChaosRun.findLongestOutageNanos(calls, 15, 95)).isEqualTo(70);
+        assertThat(ChaosRun.findLongestOutageNanos(calls, 0, 15)).isEqualTo(10);
+        assertThat(ChaosRun.findLongestOutageNanos(calls, 100, 400)).isEqualTo(300);
     }
 }

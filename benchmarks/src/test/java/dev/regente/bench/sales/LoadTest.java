@@ -16,7 +16,7 @@ class LoadTest {
     /** A client that counts its operations, and fails at operation {@code failAt} if that is not 0. */
     private record Counting(AtomicInteger done, AtomicInteger closed, int failAt) implements Load.Client {
         @Override
-        public void next() throws IOException {
+        public void runOperation() throws IOException {
             if (done.incrementAndGet() == failAt) {
                 throw new IOException("refused");
             }
@@ -50,13 +50,13 @@ class LoadTest {
 
     @Test
     void fsyncRateIsMeasuredAndTestFileDeleted() throws Exception {
-        assertThat(FsyncBaseline.perSecond(dir, 4, 0.05)).isPositive();
+        assertThat(FsyncBaseline.measureRecordsPerSecond(dir, 4, 0.05)).isPositive();
         assertThat(dir).isEmptyDirectory();
     }
 
     @Test
     void batchIsJsonObjectWithRequestedNumberOfSales() {
-        String body = SalesClients.batch("r-7", 7, 3);
+        String body = SalesClients.buildBatchJson("r-7", 7, 3);
         assertThat(body).startsWith("{\"id\":\"r-7\",\"sales\":[").endsWith("}]}");
         assertThat(body.split("\"amount\"")).hasSize(4);
     }

@@ -17,7 +17,7 @@ class ReportTest {
     private void write(Path file, String... lines) throws IOException {
         Report report = new Report(new PrintWriter(Writer.nullWriter()), "./regente bench", directory);
         for (String line : lines) {
-            report.line(line);
+            report.addLine(line);
         }
         report.writeTo(file);
     }

@@ -11,15 +11,15 @@ class TimingsTest {
         for (int i = 20; i >= 1; i--) {
             times.addNanos(i * 1_000_000L);
         }
-        assertThat(times.cells()).isEqualTo("10.0 | 20.0 | 20.0");
+        assertThat(times.formatCells()).isEqualTo("10.0 | 20.0 | 20.0");
         Timings twice = new Timings();
         twice.addAll(times);
         twice.addAll(times);
-        assertThat(twice.cells()).isEqualTo(times.cells());
+        assertThat(twice.formatCells()).isEqualTo(times.formatCells());
     }
 
     @Test
     void missingMeasurementsAreShownAsDashes() {
-        assertThat(new Timings().cells()).isEqualTo("- | - | -");
+        assertThat(new Timings().formatCells()).isEqualTo("- | - | -");
     }
 }

@@ -137,7 +137,7 @@ public final class Browser {
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", phone ? 2 : 1, "mobile", phone));
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", phone));
-        // a phone widens its window for a page that is too wide
+        // Check the document's width on a phone, because a phone widens its window if the page is too wide.
         awaitLayout((phone ? "document.documentElement.clientWidth" : "innerWidth") + " === " + width);
     }
 
@@ -159,7 +159,9 @@ public final class Browser {
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
 
-    /** Whether the first match is displayed and lies wholly in the window. */
+    /**
+     * Returns whether the first element that matches a CSS selector is displayed and lies entirely inside the window.
+     */
     public boolean inWindow(String css) {
         return (Boolean) script(
                 "const box = arguments[0].getBoundingClientRect(); return box.height > 0 && box.top >= 0 && box.left >= 0"
@@ -181,12 +183,12 @@ public final class Browser {
     /** Swipes up with a finger, from this position. */
     public void swipeUp(int x, int y) {
         for (int i = 0; i <= 15; i++) {
-            touch(i == 0 ? "touchStart" : "touchMove", List.of(Map.of("x", x, "y", y - 20 * i)));
+            dispatchTouchEvent(i == 0 ? "touchStart" : "touchMove", List.of(Map.of("x", x, "y", y - 20 * i)));
         }
-        touch("touchEnd", List.of());
+        dispatchTouchEvent("touchEnd", List.of());
     }
 
-    private void touch(String type, List<Map<String, Integer>> points) {
+    private void dispatchTouchEvent(String type, List<Map<String, Integer>> points) {
         driver.executeCdpCommand("Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
     }
 
@@ -199,7 +201,10 @@ public final class Browser {
         driver.get(url);
     }
 
-    /** Presses the browser's back button. Use this instead of a script, which the driver may repeat if it leaves the page. */
+    /**
+     * Presses the browser's back button. Use this instead of a script, because the driver may repeat a script that
+     * navigates away from the page.
+     */
     public void back() {
         driver.navigate().back();
     }
@@ -226,12 +231,12 @@ public final class Browser {
         return driver.findElements(By.cssSelector(css));
     }
 
-    /** Returns the number of matches; much faster than fetching them. */
+    /** Returns the number of matching elements. This is much faster than fetching them with {@link #all}. */
     public long count(String css) {
         return (Long) script("return document.querySelectorAll(arguments[0]).length", css);
     }
 
-    /** Returns the text of the first match; empty if there is none. */
+    /** Returns the text of the first matching element, or an empty string if there is none. */
     public String text(String css) {
         return retryIfStale(
                 () -> all(css).stream().map(WebElement::getText).findFirst().orElse(""));
@@ -243,12 +248,12 @@ public final class Browser {
             try {
                 return action.get();
             } catch (StaleElementReferenceException e) {
-                // find the new element
+                // Retry, so that the action finds the new element.
             }
         }
     }
 
-    /** Waits until the text of the first match contains all of these. */
+    /** Waits until the text of the first match contains all of {@code parts}. */
     public void awaitText(String css, String... parts) {
         StringBuilder seen = new StringBuilder();
         await(() -> "the text of " + css + " contains " + List.of(parts) + "; it is: " + seen, () -> {
@@ -298,7 +303,7 @@ public final class Browser {
             } catch (ElementClickInterceptedException | StaleElementReferenceException e) {
                 // the click missed the element, and is repeated
             }
-            // if endClick is gone, the click has opened another page, so it was a hit
+            // If endClick no longer exists, the click has opened another page, so it hit the element.
             return (Boolean) script("return window.endClick?.() ?? true");
         });
     }
@@ -329,12 +334,15 @@ public final class Browser {
         return driver.switchTo().activeElement().getAttribute("id");
     }
 
-    /** Runs statements on the page. */
+    /** Runs JavaScript statements on the page and returns their result. */
     public Object script(String text, Object... arguments) {
         return driver.executeScript(text, arguments);
     }
 
-    /** Returns the value of an expression on the page; waits for it if it is a promise. */
+    /**
+     * Evaluates a JavaScript expression on the page and returns its value. If the value is a promise, waits for its
+     * result.
+     */
     public Object ask(String expression) {
         Object answer = driver.executeAsyncScript("const done = arguments[arguments.length - 1];"
                 + "Promise.resolve().then(() => (" + expression
@@ -345,12 +353,12 @@ public final class Browser {
         return answer;
     }
 
-    /** Returns the value of an expression on the page that is a whole number. */
+    /** Evaluates a JavaScript expression on the page whose value is an integer. */
     public long number(String expression) {
         return ((Number) ask(expression)).longValue();
     }
 
-    /** Whether the page must be scrolled sideways. */
+    /** Returns whether the page must be scrolled sideways. */
     public boolean tooWide() {
         return (Boolean) script("return document.documentElement.scrollWidth > document.documentElement.clientWidth");
     }

@@ -14,17 +14,24 @@ import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Starts the installed Chromium in headless mode. */
 final class Chromium {
-    /** Silenced, because Selenium warns that its DevTools client, which is not used here, does not match the browser. */
+    /**
+     * Selenium's logger. It is silenced because Selenium warns that its DevTools client, which is not used here, does
+     * not match the browser.
+     */
     private static final Logger SELENIUM = Logger.getLogger("org.openqa.selenium");
 
     private Chromium() {}
 
-    /** @param language the language that the browser requests from pages */
+    /**
+     * Starts Chromium and returns its driver.
+     *
+     * @param language the language that the browser requests from pages
+     */
     static ChromeDriver start(String language) {
         SELENIUM.setLevel(Level.SEVERE);
         ChromeOptions options = new ChromeOptions();
-        options.setBinary(program("chromium").toString());
-        // tests create their own certificates
+        options.setBinary(requireProgram("chromium").toString());
+        // The tests use self-signed certificates.
         options.setAcceptInsecureCerts(true);
         options.addArguments(
                 "--headless=new",
@@ -41,15 +48,15 @@ final class Chromium {
         logs.enable(LogType.BROWSER, Level.WARNING);
         options.setCapability("goog:loggingPrefs", logs);
         ChromeDriverService service = new ChromeDriverService.Builder()
-                .usingDriverExecutable(program("chromedriver").toFile())
+                .usingDriverExecutable(requireProgram("chromedriver").toFile())
                 .usingAnyFreePort()
                 .build();
-        // by default the client gives up on a script before the browser does
+        // With its default read timeout, the WebDriver client would give up on a script before the browser does.
         return new ChromeDriver(
                 service, options, ClientConfig.defaultConfig().readTimeout(Browser.LIMIT.plusMinutes(1)));
     }
 
-    private static Path program(String name) {
+    private static Path requireProgram(String name) {
         return Programs.require(name, "apt-get install chromium chromium-driver");
     }
 }

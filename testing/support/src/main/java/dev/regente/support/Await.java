@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Waits until a condition holds, in tests over real sockets and processes. The limit of five minutes only ends a test that hangs. An
- * exception of the condition fails the test at once.
+ * Waits until a condition holds, in tests over real sockets and processes. The time limit of five minutes is
+ * deliberately generous: it only serves to end a test that hangs. An exception thrown by the condition fails the test
+ * at once.
  */
 public final class Await {
     private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -27,7 +28,7 @@ public final class Await {
         return () -> REPORTS.remove(report);
     }
 
-    private static AssertionError failure(String problem, Supplier<?> description, Exception cause) {
+    private static AssertionError createAssertionError(String problem, Supplier<?> description, Exception cause) {
         StringBuilder message = new StringBuilder(problem + ": " + description.get());
         REPORTS.forEach(report -> message.append('\n').append(report.get()));
         return new AssertionError(message.toString(), cause);
@@ -57,16 +58,17 @@ public final class Await {
             while (!condition.holds()) {
                 long waited = System.nanoTime() - start;
                 if (waited > LIMIT.toNanos()) {
-                    throw failure("still waiting after " + LIMIT.toMinutes() + " minutes", description, null);
+                    throw createAssertionError(
+                            "still waiting after " + LIMIT.toMinutes() + " minutes", description, null);
                 }
-                // poll less often as the wait grows, because a condition may start a process or a query
+                // Poll less often as the wait grows, because checking a condition may start a process or a query.
                 Thread.sleep(Math.min(250, 2 + TimeUnit.NANOSECONDS.toMillis(waited) / 20));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw failure("interrupted while waiting", description, e);
+            throw createAssertionError("interrupted while waiting", description, e);
         } catch (Exception e) {
-            throw failure("the condition threw an exception", description, e);
+            throw createAssertionError("the condition threw an exception", description, e);
         }
     }
 }

@@ -107,18 +107,18 @@ public final class FaultyDataSource {
             return call.is("getConnection") ? connect(call) : call.proceed();
         }
         if (call.is("abort")) {
-            // the pool keeps the real connection, and rolls it back
+            // Only mark the connection as broken. The pool keeps the real connection and rolls it back.
             broken.add(call.connection());
             return null;
         }
         if (call.isOfConnection() && call.is("close") && !call.connection().isClosed()) {
             borrowed.decrementAndGet();
         }
-        return NUMBERED.contains(call.name()) ? send(call) : call.proceed();
+        return NUMBERED.contains(call.name()) ? executeWithFaults(call) : call.proceed();
     }
 
     private Object connect(JdbcCall call) throws Throwable {
-        if (isDown || awaitTurn(call) != null) {
+        if (isDown || numberCallAndAwaitResume(call) != null) {
             throw new SQLException("injected fault: the connection was refused", "08001");
         }
         Object connection = call.proceed();
@@ -126,7 +126,7 @@ public final class FaultyDataSource {
         return connection;
     }
 
-    private Object send(JdbcCall call) throws Throwable {
+    private Object executeWithFaults(JdbcCall call) throws Throwable {
         if (broken.contains(call.connection())) {
             throw new SQLException("injected fault: the connection is closed", "08003");
         }
@@ -134,7 +134,7 @@ public final class FaultyDataSource {
         if (action != null) {
             action.call();
         }
-        Fault how = awaitTurn(call);
+        Fault how = numberCallAndAwaitResume(call);
         if (how == null) {
             return call.proceed();
         }
@@ -151,8 +151,11 @@ public final class FaultyDataSource {
         throw new SQLException("injected fault: the call failed", how == Fault.ABORTED ? "40001" : "HY000");
     }
 
-    /** Numbers a call, and waits while the process is paused. Returns how the call fails, or null if it does not. */
-    private Fault awaitTurn(JdbcCall call) throws InterruptedException {
+    /**
+     * Numbers a call, and waits while the process is paused. Returns the fault to inject, or null if the call should
+     * succeed.
+     */
+    private Fault numberCallAndAwaitResume(JdbcCall call) throws InterruptedException {
         Fault how = assignNumberAndFault(call);
         pause.await();
         return how == Fault.PAUSE ? null : how;

@@ -7,7 +7,7 @@ import java.sql.Connection;
 import java.sql.Statement;
 import javax.sql.DataSource;
 
-/** A call of a {@code DataSource}, of one of its connections, or of one of their statements, which a test has intercepted. */
+/** A JDBC method call that a test has intercepted. Its target is a {@code DataSource}, a connection or a statement. */
 public final class JdbcCall {
     private final Object target;
     private final Method method;
@@ -63,22 +63,24 @@ public final class JdbcCall {
         return method.getName();
     }
 
-    /** Whether the called method has this name. */
+    /** Returns whether the called method has this name. */
     public boolean is(String name) {
         return name().equals(name);
     }
 
-    /** Whether this is a call of the {@code DataSource} itself. */
+    /** Returns whether the method was called on the {@code DataSource} itself. */
     public boolean isOfDataSource() {
         return connection == null;
     }
 
-    /** Whether this is a call of a connection. */
+    /** Returns whether the method was called on a connection. */
     public boolean isOfConnection() {
         return target instanceof Connection;
     }
 
-    /** Returns the driver's connection, whose calls are not intercepted; null for a call of the {@code DataSource}. */
+    /**
+     * Returns the driver's connection, whose calls are not intercepted, or null for a call on the {@code DataSource}.
+     */
     public Connection connection() {
         return connection;
     }
@@ -88,7 +90,7 @@ public final class JdbcCall {
         return sql;
     }
 
-    /** Carries out the call, and returns or throws what the driver does. */
+    /** Carries out the call, and returns the driver's result or throws the driver's exception. */
     public Object proceed() throws Throwable {
         try {
             return method.invoke(target, arguments);

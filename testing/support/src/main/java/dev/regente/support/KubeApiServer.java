@@ -43,7 +43,8 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     /**
-     * Starts a server and waits until it is ready. Without its programs, the calling test is {@linkplain Programs skipped}.
+     * Starts a server and waits until it is ready. If the required programs are not installed, the calling test is
+     * {@linkplain Programs skipped}.
      *
      * @param directory an empty directory for its data and its logs
      */
@@ -66,8 +67,9 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     /**
-     * Reserves a port for the seconds until a server listens on it, also after a restart. Linux gives the port of a bound
-     * socket to no other process that asks for a free one, but lets the server bind it, because this socket does not listen.
+     * Reserves a port, so that no other process takes it before the server starts or restarts. Linux never hands out
+     * the port of a bound socket as a free port, but it still lets the server bind the port, because the reserving
+     * socket does not listen.
      */
     private static Socket reservePort() throws IOException {
         Socket socket = new Socket();
@@ -91,7 +93,7 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     private void createCredentials() throws IOException, InterruptedException {
-        // the certificate is self-signed, and also serves as the CA for client certificates
+        // The certificate is self-signed, and also serves as the CA for client certificates.
         openssl("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=kube-apiserver"
                 + " -addext subjectAltName=IP:127.0.0.1 -keyout ca.key -out ca.crt");
         Files.writeString(directory.resolve("tokens.csv"), adminToken + ",admin,1,system:masters\n");
@@ -126,7 +128,8 @@ public final class KubeApiServer implements AutoCloseable {
 
     /** Starts the API server after {@link #kill}, and waits until it is ready. */
     public void startAgain() throws IOException, InterruptedException {
-        // a loopback address may be advertised only without a reconciler; no controller creates service accounts
+        // The server may advertise a loopback address only if the endpoint reconciler is off. The ServiceAccount
+        // admission plugin is off because no controller creates service accounts.
         server = launch(
                 "kube-apiserver",
                 "--etcd-servers=" + etcdUrl() + " --bind-address=127.0.0.1 --secure-port=" + port()
@@ -146,7 +149,10 @@ public final class KubeApiServer implements AutoCloseable {
         }
     }
 
-    /** Also checks for the namespace {@code default}, which the server may create after it reports that it is ready. */
+    /**
+     * Returns whether the server is ready. This also checks for the namespace {@code default}, which the server may
+     * create after it reports that it is ready.
+     */
     private boolean isReady() throws InterruptedException {
         try {
             kubectl("get", "--request-timeout=30s", "--raw", "/readyz");

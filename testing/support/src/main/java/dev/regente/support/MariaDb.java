@@ -50,8 +50,8 @@ public final class MariaDb implements AutoCloseable {
                 != 0) {
             throw new IOException("mariadb-install-db failed:\n" + read(log));
         }
-        int port = freePort();
-        // the socket's name is relative to the data directory: an absolute path may exceed the length limit
+        int port = findFreePort();
+        // The socket's name is relative to the data directory, because an absolute path may exceed the length limit.
         List<String> own = new ArrayList<>(List.of("--bind-address=127.0.0.1", "--port=" + port, "--socket=socket"));
         own.addAll(List.of(options));
         MariaDb started = new MariaDb(launch(program, common, own, log), port);
@@ -69,7 +69,7 @@ public final class MariaDb implements AutoCloseable {
                 .start();
     }
 
-    private static int freePort() throws IOException {
+    private static int findFreePort() throws IOException {
         try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             return socket.getLocalPort();
         }

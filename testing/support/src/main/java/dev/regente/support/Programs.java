@@ -31,7 +31,10 @@ public final class Programs {
         return found.orElseThrow();
     }
 
-    /** Looks on the PATH, and in {@code /usr/sbin}, where Debian puts servers and which is only on the PATH of root. */
+    /**
+     * Returns the path of a program if it is installed. Searches the PATH and {@code /usr/sbin}, where Debian puts
+     * servers and which is only on the PATH of root.
+     */
     public static Optional<Path> find(String name) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
         return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of("/usr/sbin"))
@@ -48,7 +51,8 @@ public final class Programs {
         if (Boolean.getBoolean(REQUIRED)) {
             Assertions.fail(message);
         }
-        // Surefire only counts skipped tests, and keeps the reasons in its XML files
+        // Print the reason, because Surefire shows only the number of skipped tests and keeps the reasons in its XML
+        // files.
         System.err.println("SKIPPED: " + message);
         Assumptions.abort(message);
     }
