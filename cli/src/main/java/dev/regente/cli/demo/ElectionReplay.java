@@ -60,7 +60,8 @@ record ElectionReplay(NodeTraces traces) {
      */
     List<Message> listMessages(long token) throws IOException, InterruptedException {
         Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);
-        Map<Long, JsonNode> sendingEvents = new HashMap<>(); // never iterated: its order is undefined
+        // This collection is used only for lookups, so its undefined order cannot affect results.
+        Map<Long, JsonNode> sendingEvents = new HashMap<>();
         List<Message> found = new ArrayList<>();
         double leaderless = 0;
         for (ObjectNode event : trace.map(TraceFile::events).orElse(List.of())) {

@@ -50,7 +50,7 @@ final class Agenda {
         return data.findByPatient(cpf, specialty, today).stream()
                 .filter(access::canAccess)
                 .map(this::withPosition)
-                .sorted(Comparator.comparing(Booking::isWaiting)) // a stable sort: the next day stays first
+                .sorted(Comparator.comparing(Booking::isWaiting)) // the sort is stable, so the date order is kept
                 .toList();
     }
 

@@ -88,7 +88,8 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         public Line answer(Line request) {
             return switch (request.verb()) {
                 case "TESTE" -> Line.ok("Serviço Disponível");
-                case "msgTeste" -> request; // third-party clients send this instead of TESTE
+                // Third-party clients send msgTeste instead of TESTE.
+                case "msgTeste" -> request;
                 case "VERIFICAR" -> checkAvailable(validateUsername(request.text(1)));
                 case "CADASTRO" -> register(request.text(1), validateUsername(request.text(2)), request.text(3));
                 case "LOGIN" -> login(request.text(1).toLowerCase(Locale.ROOT), request.text(2));
@@ -117,7 +118,8 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
                     && passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
-            if (!repeated) { // a repeated request means that the first reply was lost
+            if (!repeated) {
+                // Skipped for a repeated request, which a client sends when the first reply was lost.
                 String hash = passwords.hash(password);
                 write(boxes -> boxes.register(new Mailboxes.User(username, name, hash)));
                 cluster.log().write("CADASTRO " + username);

@@ -134,7 +134,8 @@ final class GradeCommand extends LabCommand.Base {
     private boolean trustsPython;
 
     /** The ids of the submissions that {@code --only} selects. */
-    private final Set<String> chosen = new HashSet<>(); // never iterated: its order is undefined
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Set<String> chosen = new HashSet<>();
 
     @Override
     int run(LocalizedTexts texts, PrintWriter out) throws IOException {

@@ -141,7 +141,8 @@ public final class GradeSheet {
 
     /** Returns the submission times by student id, omitting rows without a readable date. */
     Map<String, Instant> readSubmissionDates() {
-        Map<String, Instant> dates = new HashMap<>(); // looked up, never iterated
+        // This collection is used only for lookups, so its undefined order cannot affect results.
+        Map<String, Instant> dates = new HashMap<>();
         int column = findColumn(MOODLE_DATE);
         for (List<String> row : studentRows()) {
             Instant date = column < 0 ? null : SheetDate.parse(row.get(column));
@@ -179,12 +180,14 @@ public final class GradeSheet {
     public List<String> writeWithGrades(Path to, Lab lab, List<Grade> grades) throws IOException {
         int comment = findColumn(COMMENTS);
         GeneratedRemarks own = new GeneratedRemarks(lab);
-        Set<String> ids = studentRows().stream().map(this::readStudentId).collect(Collectors.toSet()); // never iterated
+        // This collection is used only for lookups, so its undefined order cannot affect results.
+        Set<String> ids = studentRows().stream().map(this::readStudentId).collect(Collectors.toSet());
         boolean numbered = grades.stream()
                 .anyMatch(grade -> ids.contains(grade.submission().id()));
+        // This collection is used only for lookups, so its undefined order cannot affect results.
         Map<String, List<List<String>>> byStudent = studentRows().stream()
                 .collect(Collectors.groupingBy(
-                        row -> numbered ? readStudentId(row) : normalizeName(readStudentName(row)))); // never iterated
+                        row -> numbered ? readStudentId(row) : normalizeName(readStudentName(row))));
         List<String> missing = new ArrayList<>();
         for (Grade grade : grades) {
             Submission student = grade.submission();

@@ -59,7 +59,8 @@ public final class Similarity {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
             Fingerprint first = programs.get(i);
-            Set<Integer> ofFirst = new HashSet<>(first.sequences()); // looked up, never iterated
+            // This collection is used only for lookups, so its undefined order cannot affect results.
+            Set<Integer> ofFirst = new HashSet<>(first.sequences());
             for (Fingerprint second : programs.subList(i + 1, programs.size())) {
                 int size = Math.min(first.sequences().size(), second.sequences().size());
                 if (size >= SEQUENCE_LENGTH && !(first.published() && second.published())) {

@@ -18,7 +18,8 @@ public final class SubmissionTimes {
     /** Files whose times lie within this window are assumed to come from one download. */
     private static final Duration DOWNLOAD_WINDOW = Duration.ofMinutes(5);
 
-    private final Map<String, Instant> times = new HashMap<>(); // looked up, never iterated
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Map<String, Instant> times = new HashMap<>();
     private final int submissionCount;
     private int undatedCount;
     private boolean hasDownloadTimes;

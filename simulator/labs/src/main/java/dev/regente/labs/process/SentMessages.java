@@ -9,7 +9,8 @@ import java.util.Map;
 /** The messages of one run in the student's JVM. The grader knows them only by their numbers. */
 final class SentMessages {
     private final List<Object> messages = new ArrayList<>();
-    private final Map<Long, Integer> numbers = new HashMap<>(); // looked up, never iterated
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Map<Long, Integer> numbers = new HashMap<>();
     private final boolean search;
 
     /**

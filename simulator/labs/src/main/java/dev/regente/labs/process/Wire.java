@@ -52,7 +52,8 @@ final class Wire {
     private int next;
     private int end;
     private int size;
-    private final Map<String, Integer> sentStrings = new HashMap<>(); // looked up, never iterated
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Map<String, Integer> sentStrings = new HashMap<>();
     private final List<String> receivedStrings = new ArrayList<>();
 
     Wire(InputStream in, OutputStream out) {

@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * then behaves the same whether the simulator runs in this JVM or, as in a hidden test, in the grader's JVM.
  */
 final class Interner {
-    private final Map<NodeId, NodeId> ids = new ConcurrentHashMap<>(); // looked up, never iterated
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Map<NodeId, NodeId> ids = new ConcurrentHashMap<>();
 
     private NodeId intern(NodeId id) {
         return id == null ? null : ids.computeIfAbsent(id, same -> NodeId.of(same.number()));

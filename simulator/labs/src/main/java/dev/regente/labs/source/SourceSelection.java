@@ -33,7 +33,8 @@ public final class SourceSelection {
     private static final String RESERVED = "dev.regente java javax jdk sun com.sun";
 
     private final List<JavaSource> all;
-    private final Map<String, List<JavaSource>> byType = new HashMap<>(); // looked up, never iterated
+    // This collection is used only for lookups, so its undefined order cannot affect results.
+    private final Map<String, List<JavaSource>> byType = new HashMap<>();
     private final List<? extends SourceFile> starters;
     private final LocalizedTexts texts;
 
@@ -70,7 +71,8 @@ public final class SourceSelection {
         }
         Set<JavaSource> chosen = new LinkedHashSet<>();
         Deque<JavaSource> waiting = new ArrayDeque<>(List.of(chooseVersion(kernel, found, starters, texts)));
-        Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
+        // This collection is used only for lookups, so its undefined order cannot affect results.
+        Set<String> seen = new HashSet<>();
         while (!waiting.isEmpty()) {
             JavaSource next = waiting.remove();
             if (chosen.add(next)) {
