@@ -2,6 +2,7 @@ package dev.regente.sales.server;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.file.text.SafeText;
 import dev.regente.sales.log.NodeListener;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -243,7 +244,7 @@ final class OperatorLog implements NodeListener {
             logAbout(
                     ROUTINE_STATES.stream().anyMatch(state::startsWith) ? Level.INFO : Level.WARN,
                     peer,
-                    "reports that it cannot become the coordinator for now: " + state.replaceAll("\\p{Cntrl}", " "));
+                    "reports that it cannot become the coordinator for now: " + SafeText.of(state));
         }
     }
 

@@ -69,6 +69,15 @@ class OperatorLogTest {
                         "INFO Node 2 is healthy.");
     }
 
+    /** The state comes from another node, and must not be able to forge a log line or control a terminal. */
+    @Test
+    void controlCharactersInPeerStateAreReplacedBySpaces() {
+        log.peerReported(N2, 7, "line\nescape\u001Bnext\u0085csi\u009Boverride\u202Eisolate\u2066end");
+        assertThat(lines)
+                .containsExactly("WARN Node 2 reports that it cannot become the coordinator for now:"
+                        + " line escape next csi override isolate end.");
+    }
+
     /** On slow links the leadership is at risk after every heartbeat. */
     @Test
     void riskIsLoggedOncePerMinuteAndTerm() {
