@@ -14,7 +14,8 @@ public final class DatabaseException extends RuntimeException {
     private static final int PRIMARY_CODE = 0xFF;
     private static final Set<Integer> DISK_CODES = Set.of(
             SQLiteErrorCode.SQLITE_FULL.code, SQLiteErrorCode.SQLITE_IOERR.code, SQLiteErrorCode.SQLITE_READONLY.code);
-    private static final String LOCKED = "another program has locked sales.db; end its transaction";
+    private static final String LOCKED =
+            "another program has locked sales.db; end that program's transaction or close the program";
 
     private final boolean retryable;
 
@@ -33,9 +34,9 @@ public final class DatabaseException extends RuntimeException {
         this.retryable = false;
     }
 
-    /** Creates a message that says what failed, why, and what to do about it. */
+    /** Creates an exception whose message says which action failed, why, and what to do about it. */
     DatabaseException(String action, SQLException cause) {
-        super(isLocked(cause) ? LOCKED : action + ": " + firstLine(cause) + advice(cause), cause);
+        super(isLocked(cause) ? LOCKED : action + ": " + extractFirstLine(cause) + chooseAdvice(cause), cause);
         this.retryable = isLocked(cause);
     }
 
@@ -58,14 +59,17 @@ public final class DatabaseException extends RuntimeException {
     }
 
     /**
-     * Describes an unreadable database file. It gives no advice on repairing a node, because the file may be a backup.
+     * Describes an unreadable database file. The description gives no advice on repairing a node, because the file may
+     * be a backup.
      */
-    static String unreadable(SQLException cause) {
-        return "the file is damaged or is not a sales database: " + firstLine(cause);
+    static String describeUnreadable(SQLException cause) {
+        return "the file is damaged or is not a sales database: " + extractFirstLine(cause);
     }
 
-    /** Returns why a file could not be read or written. The message of many such exceptions is only the file's name. */
-    public static String reason(IOException e) {
+    /**
+     * Returns why a file could not be read or written. The exception's own message is often only the name of the file.
+     */
+    public static String describeReason(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }
@@ -78,11 +82,11 @@ public final class DatabaseException extends RuntimeException {
         return e instanceof FileSystemException file && file.getReason() != null ? file.getReason() : e.toString();
     }
 
-    private static String firstLine(SQLException e) {
+    private static String extractFirstLine(SQLException e) {
         return String.valueOf(e.getMessage()).lines().findFirst().orElse("no reason given");
     }
 
-    private static String advice(SQLException e) {
+    private static String chooseAdvice(SQLException e) {
         int code = e.getErrorCode() & PRIMARY_CODE;
         if (code == SQLiteErrorCode.SQLITE_FULL.code) {
             return "; free up disk space and restart the node. No data is lost";
@@ -95,7 +99,7 @@ public final class DatabaseException extends RuntimeException {
                 || code == SQLiteErrorCode.SQLITE_READONLY.code
                 || code == SQLiteErrorCode.SQLITE_PERM.code
                 || code == SQLiteErrorCode.SQLITE_IOERR.code) {
-            return "; check that this user may write there and that the disk works";
+            return "; check that this user may write to the database's directory and that the disk works";
         }
         return "";
     }

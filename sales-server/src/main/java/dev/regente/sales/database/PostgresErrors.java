@@ -21,7 +21,7 @@ final class PostgresErrors {
      * prerequisite state, operator intervention and system error.
      */
     private static final Set<String> RETRYABLE_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
-    /** Reported by a standby, which accepts no writes until it is promoted. */
+    /** The error code of a standby server, which accepts no writes until it is promoted. */
     private static final String READ_ONLY = "25006";
     /** Permanent errors in the retryable classes: a setting rejects the connection, or the database was dropped. */
     private static final Set<String> PERMANENT = Set.of("08004", "57P04");
@@ -33,7 +33,7 @@ final class PostgresErrors {
         if (isCertificateRejected(failure) || isRejectedByPooler(failure)) {
             return false;
         }
-        Optional<String> state = sqlState(failure);
+        Optional<String> state = findSqlState(failure);
         if (state.isEmpty()) {
             // The database did not respond, or the error came from the driver.
             return hasCause(failure, IOException.class) || failure instanceof java.sql.SQLTransientException;
@@ -45,10 +45,10 @@ final class PostgresErrors {
 
     /** Returns, in one line, the reason of a failure and advice for the operator. */
     static String describe(Throwable failure) {
-        return reason(failure) + "; " + advice(failure);
+        return describeReason(failure) + "; " + chooseAdvice(failure);
     }
 
-    private static String advice(Throwable failure) {
+    private static String chooseAdvice(Throwable failure) {
         if (isCertificateRejected(failure)) {
             return "the database's certificate or this node's was rejected. Check sslmode, sslrootcert,"
                     + " sslcert and sslkey in the URL";
@@ -60,7 +60,7 @@ final class PostgresErrors {
         if (isRetryable(failure)) {
             return "start the node again when the database is available";
         }
-        return switch (sqlState(failure).map(state -> state.substring(0, 2)).orElse("")) {
+        return switch (findSqlState(failure).map(state -> state.substring(0, 2)).orElse("")) {
             case "28" -> "check the user and password, and that pg_hba.conf allows this machine";
             case "3D" -> "create that database, or correct its name in the URL";
             case "42" -> "the user needs permission to create tables in the URL's schema";
@@ -69,20 +69,20 @@ final class PostgresErrors {
     }
 
     /** Returns the first line of the innermost message. */
-    static String reason(Throwable failure) {
-        Throwable last = causes(failure).reduce((outer, inner) -> inner).orElseThrow();
+    static String describeReason(Throwable failure) {
+        Throwable last = streamCauses(failure).reduce((outer, inner) -> inner).orElseThrow();
         return String.valueOf(last.getMessage()).lines().findFirst().orElse("no reason given");
     }
 
-    private static Optional<String> sqlState(Throwable failure) {
-        return causes(failure)
+    private static Optional<String> findSqlState(Throwable failure) {
+        return streamCauses(failure)
                 .map(cause -> cause instanceof SQLException sql ? sql.getSQLState() : null)
                 .filter(state -> state != null && state.length() == 5)
                 .findFirst();
     }
 
     /** Returns a failure and its causes, outermost first. */
-    private static Stream<Throwable> causes(Throwable failure) {
+    private static Stream<Throwable> streamCauses(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
@@ -90,15 +90,15 @@ final class PostgresErrors {
     private static boolean isCertificateRejected(Throwable failure) {
         boolean handshake = hasCause(failure, SSLHandshakeException.class);
         // If the connection broke during the handshake, the handshake exception has an I/O error as its cause.
-        boolean broke = handshake && handshakeCause(failure) instanceof IOException;
+        boolean broke = handshake && findHandshakeCause(failure) instanceof IOException;
         return hasCause(failure, GeneralSecurityException.class)
                 || hasCause(failure, FileNotFoundException.class)
                 || (handshake && !broke)
                 || String.valueOf(failure.getMessage()).contains("hostnameverifier");
     }
 
-    private static Throwable handshakeCause(Throwable failure) {
-        return causes(failure)
+    private static Throwable findHandshakeCause(Throwable failure) {
+        return streamCauses(failure)
                 .filter(SSLException.class::isInstance)
                 .findFirst()
                 .orElseThrow()
@@ -106,10 +106,10 @@ final class PostgresErrors {
     }
 
     private static boolean isRejectedByPooler(Throwable failure) {
-        return reason(failure).contains("unsupported startup parameter");
+        return describeReason(failure).contains("unsupported startup parameter");
     }
 
     private static boolean hasCause(Throwable failure, Class<? extends Throwable> kind) {
-        return causes(failure).anyMatch(kind::isInstance);
+        return streamCauses(failure).anyMatch(kind::isInstance);
     }
 }

@@ -12,19 +12,20 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 
 /**
- * Creates files and directories that only their owner can read, because the database contains CPFs and password hashes.
+ * Creates files and directories that only their owner can read, because the database contains CPFs (Brazilian taxpayer
+ * numbers) and password hashes.
  */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
-    /** Creates an empty file; fails if it exists. */
+    /** Creates an empty file, and fails if the file already exists. */
     static void createFile(Path file) throws IOException {
-        Files.createFile(file, attributes(file, "rw-------"));
+        Files.createFile(file, createAttributes(file, "rw-------"));
     }
 
     /** Creates a directory and its missing parents. Existing ones stay as they are. */
     public static void createDirectories(Path directory) throws IOException {
-        Files.createDirectories(directory, attributes(directory, "rwx------"));
+        Files.createDirectories(directory, createAttributes(directory, "rwx------"));
     }
 
     /**
@@ -41,8 +42,8 @@ public final class PrivateFiles {
     }
 
     /**
-     * Returns whether every user of the machine can enter a directory. Always false on file systems without POSIX
-     * permissions.
+     * Returns whether every user of the machine can enter a directory. The result is always false on file systems
+     * without POSIX permissions.
      */
     public static boolean isOpenToOthers(Path directory) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(directory, PosixFileAttributeView.class);
@@ -50,10 +51,10 @@ public final class PrivateFiles {
     }
 
     /**
-     * Returns the attributes for these permissions. On non-POSIX file systems there are none, and the parent directory
-     * decides.
+     * Returns the attributes for these permissions. On non-POSIX file systems there are none, and the file inherits the
+     * permissions of its parent directory.
      */
-    private static FileAttribute<?>[] attributes(Path path, String permissions) {
+    private static FileAttribute<?>[] createAttributes(Path path, String permissions) {
         boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix
                 ? new FileAttribute<?>[] {

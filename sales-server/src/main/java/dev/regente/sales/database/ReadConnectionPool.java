@@ -23,6 +23,7 @@ final class ReadConnectionPool {
         }
     }
 
+    /** Borrows a connection, runs {@code work} on it, and returns the connection to the pool. */
     <T> T read(Function<Statements, T> work) {
         Statements reader = null;
         try {
@@ -44,7 +45,7 @@ final class ReadConnectionPool {
     /**
      * Waits until all connections are idle, and closes them.
      *
-     * @return false, with all still open, if a reader takes too long
+     * @return false if a reader takes too long; all connections then stay open
      */
     boolean closeWhenIdle() throws InterruptedException {
         List<Statements> acquired = new ArrayList<>();

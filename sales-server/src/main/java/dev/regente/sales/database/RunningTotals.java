@@ -28,11 +28,11 @@ final class RunningTotals {
             "daily totals of the stores",
             SELLER,
             "daily totals of the sellers",
-            byMonth(NETWORK),
+            toMonthlyKind(NETWORK),
             "monthly totals of all sales",
-            byMonth(STORE),
+            toMonthlyKind(STORE),
             "monthly totals of the stores",
-            byMonth(SELLER),
+            toMonthlyKind(SELLER),
             "monthly totals of the sellers"));
 
     /** The length of the month prefix of an ISO date, such as {@code 2023-05}. */
@@ -50,6 +50,7 @@ final class RunningTotals {
     /** The number and sum, in cents, that the transaction adds to each day. */
     private final Map<Key, long[]> days = new HashMap<>();
 
+    /** Adds a sale to the pending totals if {@code count} is 1, or subtracts it if {@code count} is -1. */
     void add(Sale sale, int count) {
         String day = sale.date().toString();
         long cents = count * sale.cents();
@@ -64,11 +65,15 @@ final class RunningTotals {
         sums[1] += cents;
     }
 
+    /** Writes the pending changes to the table {@code totals}, and then discards them. */
     void flush(Statements statements) {
         Map<Key, long[]> rows = new TreeMap<>(ORDER);
         rows.putAll(days);
         days.forEach((key, sums) -> add(
-                rows, new Key(byMonth(key.kind()), key.span().substring(0, MONTH_LENGTH), key.id()), sums[0], sums[1]));
+                rows,
+                new Key(toMonthlyKind(key.kind()), key.span().substring(0, MONTH_LENGTH), key.id()),
+                sums[0],
+                sums[1]));
         rows.forEach((key, sums) -> statements.run(
                 "INSERT INTO totals (kind, span, id, count, cents) VALUES (?, ?, ?, ?, ?) ON CONFLICT (kind,"
                         + " span, id) DO UPDATE SET count = totals.count + excluded.count, cents = totals.cents +"
@@ -85,12 +90,13 @@ final class RunningTotals {
         days.clear();
     }
 
-    static String byMonth(String kind) {
+    /** Returns the value of the column {@code kind} for the monthly totals that correspond to these daily totals. */
+    static String toMonthlyKind(String kind) {
         return kind.toUpperCase(java.util.Locale.ROOT);
     }
 
     /** Splits a period into the fewest ranges: its whole months, and the days before and after them. */
-    static List<SpanRange> ranges(String kind, Period period) {
+    static List<SpanRange> splitIntoRanges(String kind, Period period) {
         LocalDate from = period.from();
         LocalDate to = period.to();
         LocalDate firstMonth =
@@ -106,7 +112,7 @@ final class RunningTotals {
                     new SpanRange(kind, from.toString(), firstMonth.minusDays(1).toString()));
         }
         spans.add(new SpanRange(
-                byMonth(kind),
+                toMonthlyKind(kind),
                 firstMonth.toString().substring(0, MONTH_LENGTH),
                 afterMonths.minusDays(1).toString().substring(0, MONTH_LENGTH)));
         if (!afterMonths.isAfter(to)) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A filter for a list of sales.
  *
- * @param voided true for voided sales only, false for the others only, empty for both
+ * @param voided true to list only voided sales, false to list only valid sales, or empty to list both
  * @param after the position of the last sale on the previous page
  */
 public record SaleFilter(

@@ -13,21 +13,23 @@ public interface SalesData extends AutoCloseable {
     /**
      * A session and its user.
      *
-     * @param expiresMillis when it ends or ended, by the wall clock
+     * @param expiresMillis the wall-clock time at which the session expires, in milliseconds since 1970
      */
     record Login(User user, long expiresMillis) {}
 
     /** Returns the session with this token hash, expired or not. Every request calls this first. */
-    default Optional<Login> login(Value.Bytes tokenHash) {
-        return read(view -> view.login(tokenHash));
+    default Optional<Login> findLogin(Value.Bytes tokenHash) {
+        return read(view -> view.findLogin(tokenHash));
     }
 
     /** Returns the session if it is cached. Never blocks. */
-    default Optional<Login> cachedLogin(Value.Bytes tokenHash) {
+    default Optional<Login> findCachedLogin(Value.Bytes tokenHash) {
         return Optional.empty();
     }
 
-    /** Returns the index of the last log entry that {@link #read} shows, as far as this node knows. */
+    /**
+     * Returns the index of the last log entry whose effects are visible to {@link #read}, as far as this node knows.
+     */
     long applied();
 
     /** Closes all connections. Call it when no thread reads any more. */

@@ -33,9 +33,9 @@ import java.util.function.Function;
  * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before compacting the log, call
  * {@link #makeDurable}, and compact no further than the index that it returns.
  *
- * <p>{@link #apply}, {@link #decide}, {@link #commit} and {@link #install} must be called from a single thread. {@link
- * #read} is thread-safe, and blocks while all read connections are in use. All throw {@link DatabaseException} when the
- * database fails, and the open transaction is then rolled back.
+ * <p>{@link #apply}, {@link #applyWithoutCommit}, {@link #commit} and {@link #install} must be called from a single
+ * thread. {@link #read} is thread-safe, and blocks while all read connections are in use. All throw
+ * {@link DatabaseException} when the database fails, and the open transaction is then rolled back.
  */
 public final class SalesDatabase implements SalesData {
     private static final int MAX_CACHED_LOGINS = 10_000;
@@ -60,7 +60,7 @@ public final class SalesDatabase implements SalesData {
     /**
      * A committed log entry.
      *
-     * @param payload a command; empty for an entry without one, such as the opening entry of a leader
+     * @param payload a command; empty for an entry without one, such as the first entry that a new leader appends
      */
     public record CommittedEntry(long index, long term, Value.Bytes payload) {
         /** Creates an entry whose term does not matter. */
@@ -69,7 +69,7 @@ public final class SalesDatabase implements SalesData {
         }
     }
 
-    /** The result of an entry; no decision if the entry has no command. */
+    /** The result of applying an entry. The decision is empty if the entry has no command. */
     public record Outcome(long index, Optional<Decision> decision) {}
 
     private SalesDatabase(Path file, String node) {
@@ -83,9 +83,9 @@ public final class SalesDatabase implements SalesData {
         state = new SqlState(statements);
         machine = new SalesMachine(state);
         StateFile.prepare(file, node, statements);
-        committed = StateFile.position(statements);
+        committed = StateFile.readPosition(statements);
         decided = committed;
-        installed = StateFile.installed(statements);
+        installed = StateFile.readInstalledPosition(statements);
         writer.commit();
         readers.open(file);
     }
@@ -93,8 +93,9 @@ public final class SalesDatabase implements SalesData {
     /**
      * Opens or creates the file.
      *
-     * @param node the owner; the file of another node is rejected
-     * @throws DatabaseException if it is no database, or belongs to a newer program or to another node
+     * @param node the name of the node that owns the file; the file of another node is rejected
+     * @throws DatabaseException if the file is not a database, was written by a newer release, or belongs to another
+     *     node
      */
     public static SalesDatabase open(Path file, String node) {
         SalesDatabase database = new SalesDatabase(file, node);
@@ -111,14 +112,15 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Applies entries in one transaction, together with those {@linkplain #decide decided} before.
+     * Applies entries in one transaction, together with those that {@link #applyWithoutCommit} applied earlier.
      *
-     * @param entries ascending; those at or below the applied index are skipped, a gap above it is rejected
+     * @param entries the entries in ascending order. Those at or below the applied index are skipped. The others must
+     *     continue the log without a missing index
      * @return the outcomes of the entries that were not skipped
      */
     public List<Outcome> apply(List<CommittedEntry> entries) {
         List<Outcome> outcomes = new ArrayList<>();
-        decide(entries, outcomes::add);
+        applyWithoutCommit(entries, outcomes::add);
         commit();
         return outcomes;
     }
@@ -128,10 +130,10 @@ public final class SalesDatabase implements SalesData {
      * several times as much as one. Readers see the effects only after the commit. The outcomes are final at once, as
      * they depend on the log alone, which is durable.
      *
-     * @param entries as for {@link #apply}
-     * @param onOutcome receives each outcome at once; must not read from this database
+     * @param entries the entries, under the same conditions as for {@link #apply}
+     * @param onOutcome receives each outcome immediately; it must not read from this database
      */
-    public void decide(List<CommittedEntry> entries, Consumer<Outcome> onOutcome) {
+    public void applyWithoutCommit(List<CommittedEntry> entries, Consumer<Outcome> onOutcome) {
         try {
             for (CommittedEntry entry : entries) {
                 long last = decided.index();
@@ -192,7 +194,7 @@ public final class SalesDatabase implements SalesData {
                             + "); if a newer release wrote it, upgrade this node",
                     e);
         }
-        state.storeLayout(CommandCodec.layout(command));
+        state.storeFormatVersion(CommandCodec.requiredLayout(command));
         return Optional.of(machine.apply(entry.index(), command));
     }
 
@@ -202,15 +204,15 @@ public final class SalesDatabase implements SalesData {
     }
 
     @Override
-    public Optional<Login> login(Value.Bytes tokenHash) {
-        // Take the cache before querying. If an account changes in between, the outdated login goes into a discarded
-        // cache.
+    public Optional<Login> findLogin(Value.Bytes tokenHash) {
+        // Read the reference to the cache before querying. If an account changes in between, the outdated login then
+        // goes into a cache that has already been discarded.
         Map<Value.Bytes, Login> known = logins;
         Login login = known.get(tokenHash);
         if (login != null) {
             return Optional.of(login);
         }
-        Optional<Login> found = SalesData.super.login(tokenHash);
+        Optional<Login> found = SalesData.super.findLogin(tokenHash);
         if (known.size() < MAX_CACHED_LOGINS) {
             found.ifPresent(it -> known.put(tokenHash, it));
         }
@@ -218,7 +220,7 @@ public final class SalesDatabase implements SalesData {
     }
 
     @Override
-    public Optional<Login> cachedLogin(Value.Bytes tokenHash) {
+    public Optional<Login> findCachedLogin(Value.Bytes tokenHash) {
         return Optional.ofNullable(logins.get(tokenHash));
     }
 
@@ -255,15 +257,18 @@ public final class SalesDatabase implements SalesData {
 
     // ---- snapshots
 
-    /** Returns the log position of the last snapshot installed from another node; START if there was none. */
-    public Position installed() {
+    /**
+     * Returns the log position of the last snapshot installed from another node, or {@link Position#START} if there was
+     * none.
+     */
+    public Position installedSnapshotPosition() {
         return installed;
     }
 
     /**
      * Writes a consistent copy of the current state, while writes and reads continue. Thread-safe.
      *
-     * @param target must not exist
+     * @param target the file to write, which must not exist yet
      * @return the log position of the copy
      */
     public Position copyTo(Path target) {
@@ -271,13 +276,14 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Replaces the database with a snapshot prepared by {@link StateCopy#adopt}, in one atomic rename. Must be called
-     * on the thread that calls {@link #apply}. Readers wait meanwhile.
+     * Replaces the database with a snapshot prepared by {@link StateCopy#assignToNode}, in one atomic rename. Must be
+     * called on the thread that calls {@link #apply}. Readers wait meanwhile.
      *
-     * @return false, with nothing changed, if the snapshot is not newer or a reader takes too long
+     * @return false if the snapshot is not newer than the database or a reader takes too long; nothing is changed in
+     *     that case
      */
     public boolean install(Path copy) {
-        if (StateCopy.position(copy).index() <= applied()) {
+        if (StateCopy.readPosition(copy).index() <= applied()) {
             return false;
         }
         try {
@@ -291,7 +297,7 @@ public final class SalesDatabase implements SalesData {
                 open();
                 throw new DatabaseException(
                         "cannot install a snapshot from another node, because another program has"
-                                + " sales.db open; close it there",
+                                + " sales.db open; close that program",
                         true);
             }
             Files.deleteIfExists(wal);
@@ -311,7 +317,7 @@ public final class SalesDatabase implements SalesData {
 
     /** Keeps the file from growing, as on a full disk. For tests. */
     void limitPages() {
-        statements.first("PRAGMA max_page_count = 1", row -> row.getInt(1));
+        statements.queryFirst("PRAGMA max_page_count = 1", row -> row.getInt(1));
     }
 
     /** Rolls back. After errors such as a full disk SQLite has already rolled back, and refuses a second rollback. */

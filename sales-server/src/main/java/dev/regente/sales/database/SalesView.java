@@ -51,14 +51,15 @@ public class SalesView {
     /**
      * The total of a day or a month.
      *
-     * @param span {@code 2023-05-15} or {@code 2023-05}
+     * @param span the day, such as {@code 2023-05-15}, or the month, such as {@code 2023-05}
      */
     public record PeriodTotal(String span, Total total) {}
 
     /**
      * A sale with its sequence number.
      *
-     * @param seq grows in the order of the log, with gaps in a shared database; the same on all nodes
+     * @param seq the sequence number, which increases in the order of the log and is the same on all nodes. In a shared
+     *     database, numbers may be skipped
      */
     public record ListedSale(Sale sale, long seq) {}
 
@@ -74,84 +75,84 @@ public class SalesView {
     }
 
     /** Returns the index of the last log entry in this state. */
-    public long applied() {
-        return statements.applied();
+    public long appliedIndex() {
+        return statements.readAppliedIndex();
     }
 
     /** Returns the newest format version among the applied log entries; see {@link CommandCodec}. */
-    public long layout() {
-        return statements.meta("layout").map(Long::parseLong).orElse(CommandCodec.VERSION);
+    public long formatVersion() {
+        return statements.readMeta("layout").map(Long::parseLong).orElse(CommandCodec.VERSION);
     }
 
-    public Optional<User> user(Cpf cpf) {
-        return statements.first(
+    public Optional<User> findUser(Cpf cpf) {
+        return statements.queryFirst(
                 "SELECT cpf, name, birth_year, role, password_hash FROM users WHERE cpf = ?",
-                SalesView::user,
+                SalesView::readUser,
                 cpf.digits());
     }
 
-    /** Returns all accounts with this role, by name. */
-    public List<User> users(Role role) {
-        return statements.all(
+    /** Returns all accounts with this role, sorted by name. */
+    public List<User> listUsers(Role role) {
+        return statements.queryAll(
                 "SELECT cpf, name, birth_year, role, password_hash FROM users WHERE role = ? ORDER BY name, cpf",
-                SalesView::user,
-                role.word());
+                SalesView::readUser,
+                role.code());
     }
 
     /** Returns whether there is a manager whose account is open. */
     public boolean hasManager() {
-        return statements.any(
+        return statements.hasRows(
                 "SELECT 1 FROM users WHERE role = 'manager' AND password_hash <> '" + User.CLOSED + "' LIMIT 1");
     }
 
     /** Returns whether there are no chains, stores or sales. */
     public boolean isEmpty() {
-        return !statements.any(
+        return !statements.hasRows(
                 "SELECT 1 FROM chains UNION ALL SELECT 1 FROM stores UNION ALL SELECT 1 FROM sales LIMIT 1");
     }
 
     /** Returns the session with this token hash, expired or not, and its user. */
-    public Optional<SalesData.Login> login(Value.Bytes tokenHash) {
-        return statements.first(
+    public Optional<SalesData.Login> findLogin(Value.Bytes tokenHash) {
+        return statements.queryFirst(
                 "SELECT u.cpf, name, birth_year, role, password_hash, expires_millis FROM sessions s"
                         + " JOIN users u ON u.cpf = s.cpf WHERE token_hash = ?",
-                row -> new SalesData.Login(user(row), row.getLong(6)),
-                hex(tokenHash));
+                row -> new SalesData.Login(readUser(row), row.getLong(6)),
+                toHex(tokenHash));
     }
 
-    /** Returns all chains, by name. */
-    public List<Chain> chains() {
-        return statements.all("SELECT id, name FROM chains ORDER BY name, id", SalesView::chain);
+    /** Returns all chains, sorted by name. */
+    public List<Chain> listChains() {
+        return statements.queryAll("SELECT id, name FROM chains ORDER BY name, id", SalesView::readChain);
     }
 
-    public Optional<Chain> chain(String id) {
-        return statements.first("SELECT id, name FROM chains WHERE id = ?", SalesView::chain, id);
+    public Optional<Chain> findChain(String id) {
+        return statements.queryFirst("SELECT id, name FROM chains WHERE id = ?", SalesView::readChain, id);
     }
 
-    /** Returns all stores, by name. */
-    public List<Store> stores() {
-        return statements.all("SELECT id, name, cnpj, chain FROM stores ORDER BY name, id", SalesView::store);
+    /** Returns all stores, sorted by name. */
+    public List<Store> listStores() {
+        return statements.queryAll("SELECT id, name, cnpj, chain FROM stores ORDER BY name, id", SalesView::readStore);
     }
 
-    public Optional<Store> store(String id) {
-        return statements.first("SELECT id, name, cnpj, chain FROM stores WHERE id = ?", SalesView::store, id);
+    public Optional<Store> findStore(String id) {
+        return statements.queryFirst("SELECT id, name, cnpj, chain FROM stores WHERE id = ?", SalesView::readStore, id);
     }
 
     /** Returns the sale with this id, voided or not. */
-    public Optional<Sale> sale(String id) {
-        return statements.first(SALE + "WHERE id = ?", SalesView::sale, id);
+    public Optional<Sale> findSale(String id) {
+        return statements.queryFirst(SALE + "WHERE id = ?", SalesView::readSale, id);
     }
 
-    public Optional<SalesState.Batch> batch(String id) {
-        return statements.first(
+    public Optional<SalesState.Batch> findBatch(String id) {
+        return statements.queryFirst(
                 "SELECT id, content_hash, recorded, repeated FROM batches WHERE id = ?",
-                row -> new SalesState.Batch(row.getString(1), unhex(row.getString(2)), row.getInt(3), row.getInt(4)),
+                row -> new SalesState.Batch(row.getString(1), parseHex(row.getString(2)), row.getInt(3), row.getInt(4)),
                 id);
     }
 
     /** Returns the sum refunded for returned goods of this sale, in cents. */
-    public long returned(String sale) {
-        return statements.number("SELECT -SUM(cents) FROM sales WHERE original = ? AND voided_by IS NULL", sale);
+    public long sumReturns(String sale) {
+        return statements.queryNumber("SELECT -SUM(cents) FROM sales WHERE original = ? AND voided_by IS NULL", sale);
     }
 
     // ---- imports
@@ -162,25 +163,27 @@ public class SalesView {
     /**
      * An import and its total.
      *
-     * @param total of all its sales, voided or not
+     * @param total the total of all sales of the import, including voided ones
      */
     public record ImportTotal(SalesState.Import imported, Total total) {}
 
-    public Optional<SalesState.Import> imported(String id) {
-        return statements.first(IMPORTS + "WHERE id = ?", SalesView::imported, id);
+    public Optional<SalesState.Import> findImport(String id) {
+        return statements.queryFirst(IMPORTS + "WHERE id = ?", SalesView::readImport, id);
     }
 
     /** Returns the latest imports, the latest first. */
-    public List<ImportTotal> imports(int limit) {
-        return statements.all(IMPORTS + "ORDER BY at_millis DESC, id LIMIT " + limit, SalesView::imported).stream()
-                .map(each -> new ImportTotal(each, ofImport(each.id())))
+    public List<ImportTotal> listImports(int limit) {
+        return statements
+                .queryAll(IMPORTS + "ORDER BY at_millis DESC, id LIMIT " + limit, SalesView::readImport)
+                .stream()
+                .map(each -> new ImportTotal(each, sumImport(each.id())))
                 .toList();
     }
 
     /** Returns the total of an import, including its voided sales. */
-    public Total ofImport(String id) {
+    public Total sumImport(String id) {
         return statements
-                .first(
+                .queryFirst(
                         "SELECT COALESCE(SUM(count), 0), COALESCE(SUM(cents), 0) FROM import_parts WHERE import_id = ?",
                         row -> new Total(row.getLong(1), row.getLong(2)),
                         id)
@@ -194,7 +197,7 @@ public class SalesView {
     public boolean isRecordedAgain(String id, Sale.Voiding voided) {
         String content = "SELECT date, store, seller, sales.cents, product FROM sales"
                 + " JOIN import_parts ON seq BETWEEN first_seq AND last_seq ";
-        return statements.any(
+        return statements.hasRows(
                 content + "WHERE import_id = ? AND voided_at = ? INTERSECT " + content
                         + "JOIN imports ON imports.id = import_id"
                         + " WHERE import_id <> ? AND at_millis >= ? AND sales.voided_by IS NULL LIMIT 1",
@@ -205,19 +208,20 @@ public class SalesView {
     }
 
     /**
-     * Returns the first sales of an import that were voided by {@code voided}, or the first valid sales if it is empty.
+     * Returns the first sales of an import that were voided by {@code voided}, or the first valid sales if
+     * {@code voided} is empty.
      */
-    public List<Sale> ofImport(String id, Optional<Sale.Voiding> voided, int limit) {
+    public List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit) {
         List<Sale> found = new ArrayList<>();
-        for (long[] part : statements.all(
+        for (long[] part : statements.queryAll(
                 "SELECT first_seq, last_seq FROM import_parts WHERE import_id = ? ORDER BY first_seq",
                 row -> new long[] {row.getLong(1), row.getLong(2)},
                 id)) {
             statements
-                    .all(
+                    .queryAll(
                             SALE + "WHERE seq BETWEEN ? AND ? AND voided_by IS " + (voided.isEmpty() ? "" : "NOT ")
                                     + "NULL ORDER BY seq",
-                            SalesView::sale,
+                            SalesView::readSale,
                             part[0],
                             part[1])
                     .stream()
@@ -231,14 +235,14 @@ public class SalesView {
         return found;
     }
 
-    private static SalesState.Import imported(ResultSet row) throws SQLException {
+    private static SalesState.Import readImport(ResultSet row) throws SQLException {
         return new SalesState.Import(
-                row.getString(1), row.getString(2), new Cpf(row.getString(3)), row.getLong(4), voiding(row, 5));
+                row.getString(1), row.getString(2), new Cpf(row.getString(3)), row.getLong(4), readVoiding(row, 5));
     }
 
     /** Returns the recent failed logins to this account. */
-    public Optional<SalesState.LoginFailures> failures(Cpf cpf) {
-        return statements.first(
+    public Optional<SalesState.LoginFailures> findLoginFailures(Cpf cpf) {
+        return statements.queryFirst(
                 "SELECT count, last_millis, locked_until FROM login_failures WHERE cpf = ?",
                 row -> new SalesState.LoginFailures(cpf, row.getInt(1), row.getLong(2), row.getLong(3)),
                 cpf.digits());
@@ -258,7 +262,7 @@ public class SalesView {
 
     /** Returns all sellers with a sale in the period, the largest sum first, equal sums by name. */
     public List<RankingRow> sellers(Period period) {
-        return ranking(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
+        return rankByTotals(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
 
     /** Like {@link #sellers(Period)}, but only with the sales of one store or chain. */
@@ -270,12 +274,12 @@ public class SalesView {
 
     /** Returns all stores with a sale in the period, the largest sum first, equal sums by name. */
     public List<RankingRow> stores(Period period) {
-        return ranking(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
+        return rankByTotals(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
     }
 
     /** Returns all chains with a sale in the period, the largest sum first, equal sums by name. */
-    public List<RankingRow> chains(Period period) {
-        return ranking(
+    public List<RankingRow> rankChains(Period period) {
+        return rankByTotals(
                 RunningTotals.STORE,
                 period,
                 "JOIN stores s ON s.id = t.id JOIN chains n ON n.id = s.chain",
@@ -284,9 +288,9 @@ public class SalesView {
 
     /** Returns the totals by day or by month, in order. Days and months without a sale are left out. */
     public List<PeriodTotal> spans(Scope scope, String id, Period period, boolean byMonth) {
-        String kind = byMonth ? RunningTotals.byMonth(scope.kind) : scope.kind;
+        String kind = byMonth ? RunningTotals.toMonthlyKind(scope.kind) : scope.kind;
         int length = byMonth ? 7 : 10;
-        return statements.all(
+        return statements.queryAll(
                 "SELECT t.span, SUM(t.count), SUM(t.cents) FROM totals n JOIN totals t ON t.kind = ? AND t.span ="
                         + " n.span"
                         + (scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?")
@@ -295,12 +299,12 @@ public class SalesView {
                 row -> new PeriodTotal(row.getString(1), new Total(row.getLong(2), row.getLong(3))),
                 kind,
                 id,
-                byMonth ? RunningTotals.byMonth(RunningTotals.NETWORK) : RunningTotals.NETWORK,
+                byMonth ? RunningTotals.toMonthlyKind(RunningTotals.NETWORK) : RunningTotals.NETWORK,
                 period.from().toString().substring(0, length),
                 period.to().toString().substring(0, length));
     }
 
-    /** What a total covers. */
+    /** The set of sales that a total covers. */
     public enum Scope {
         /** All chains; the id is empty. */
         NETWORK(RunningTotals.NETWORK, ""),
@@ -320,21 +324,24 @@ public class SalesView {
         }
     }
 
-    /** Adds up a period. Joins with the network's rows, which list all days and months, to avoid a scan. */
+    /**
+     * Adds up the running totals of a period. To avoid a table scan, the query joins with the totals of the whole
+     * business, which have a row for every day and month with sales.
+     */
     private Total sum(String kind, Period period, String condition, String id) {
         long count = 0;
         long cents = 0;
-        for (RunningTotals.SpanRange spans : RunningTotals.ranges(kind, period)) {
+        for (RunningTotals.SpanRange spans : RunningTotals.splitIntoRanges(kind, period)) {
             boolean month = !spans.kind().equals(kind);
             Total part = statements
-                    .first(
+                    .queryFirst(
                             "SELECT COALESCE(SUM(t.count), 0), COALESCE(SUM(t.cents), 0) FROM totals n"
                                     + " JOIN totals t ON t.kind = ? AND t.span = n.span" + condition
                                     + " WHERE n.kind = ? AND n.span BETWEEN ? AND ?",
                             row -> new Total(row.getLong(1), row.getLong(2)),
                             spans.kind(),
                             id,
-                            month ? RunningTotals.byMonth(RunningTotals.NETWORK) : RunningTotals.NETWORK,
+                            month ? RunningTotals.toMonthlyKind(RunningTotals.NETWORK) : RunningTotals.NETWORK,
                             spans.from(),
                             spans.to())
                     .orElseThrow(() -> new DatabaseException("the query for a total returned no row"));
@@ -344,8 +351,8 @@ public class SalesView {
         return new Total(count, cents);
     }
 
-    private List<RankingRow> ranking(String kind, Period period, String join, String columns) {
-        List<RunningTotals.SpanRange> spans = RunningTotals.ranges(kind, period);
+    private List<RankingRow> rankByTotals(String kind, Period period, String join, String columns) {
+        List<RunningTotals.SpanRange> spans = RunningTotals.splitIntoRanges(kind, period);
         StringBuilder sql = new StringBuilder("SELECT " + columns + ", SUM(t.count), SUM(t.cents) FROM totals t " + join
                 + " WHERE (t.kind = ? AND t.span BETWEEN ? AND ?)");
         List<Object> values = new ArrayList<>();
@@ -357,14 +364,14 @@ public class SalesView {
                     spans.get(i).kind(), spans.get(i).from(), spans.get(i).to()));
         }
         sql.append(" GROUP BY 1, 2 HAVING SUM(t.count) > 0 ORDER BY 4 DESC, 2, 1");
-        return statements.all(sql.toString(), SalesView::ranked, values.toArray());
+        return statements.queryAll(sql.toString(), SalesView::readRankingRow, values.toArray());
     }
 
     /** An optional field of a sale by which totals can be grouped. */
     public enum GroupBy {
-        /** Returns the payment method. */
+        /** Groups by the payment method. */
         PAYMENT,
-        /** Returns the customer. */
+        /** Groups by the customer. */
         CUSTOMER
     }
 
@@ -372,7 +379,7 @@ public class SalesView {
      * Returns the total of each payment method or customer within a seller, store or chain, the largest sum first.
      * Sales without this field are left out.
      */
-    public List<RankingRow> totalsBy(GroupBy field, Scope scope, String id, Period period, int limit) {
+    public List<RankingRow> sumBy(GroupBy field, Scope scope, String id, Period period, int limit) {
         String column = field.name().toLowerCase(java.util.Locale.ROOT);
         return rankSales(
                 column + ", " + column, "WHERE " + column + " IS NOT NULL", scope, id, period, " LIMIT " + limit);
@@ -386,15 +393,15 @@ public class SalesView {
         if (scope != Scope.NETWORK) {
             values.add(id);
         }
-        return statements.all(
+        return statements.queryAll(
                 "SELECT " + columns + ", COUNT(*), SUM(cents) FROM sales " + where
                         + " AND voided_by IS NULL AND date BETWEEN ? AND ?" + scope.salesCondition
                         + " GROUP BY 1, 2 ORDER BY 4 DESC, 2, 1" + limit,
-                SalesView::ranked,
+                SalesView::readRankingRow,
                 values.toArray());
     }
 
-    private static RankingRow ranked(ResultSet row) throws SQLException {
+    private static RankingRow readRankingRow(ResultSet row) throws SQLException {
         return new RankingRow(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4)));
     }
 
@@ -406,48 +413,49 @@ public class SalesView {
         List<Object> values = new ArrayList<>();
         values.add(filter.period().from().toString());
         values.add(filter.period().to().toString());
-        filter.seller().ifPresent(seller -> add(sql, values, Scope.SELLER.salesCondition, seller.digits()));
-        filter.store().ifPresent(store -> add(sql, values, Scope.STORE.salesCondition, store));
-        filter.chain().ifPresent(chain -> add(sql, values, Scope.CHAIN.salesCondition, chain));
+        filter.seller().ifPresent(seller -> addCondition(sql, values, Scope.SELLER.salesCondition, seller.digits()));
+        filter.store().ifPresent(store -> addCondition(sql, values, Scope.STORE.salesCondition, store));
+        filter.chain().ifPresent(chain -> addCondition(sql, values, Scope.CHAIN.salesCondition, chain));
         filter.voided().ifPresent(voided -> sql.append(" AND voided_by IS " + (voided ? "NOT NULL" : "NULL")));
         filter.after().ifPresent(after -> {
-            add(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());
+            addCondition(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());
             values.add(after.seq());
         });
         sql.append(" ORDER BY date DESC, seq DESC LIMIT " + limit);
-        return statements.all(sql.toString(), row -> new ListedSale(sale(row), row.getLong(12)), values.toArray());
+        return statements.queryAll(
+                sql.toString(), row -> new ListedSale(readSale(row), row.getLong(12)), values.toArray());
     }
 
-    private static void add(StringBuilder sql, List<Object> values, String condition, Object value) {
+    private static void addCondition(StringBuilder sql, List<Object> values, String condition, Object value) {
         sql.append(condition);
         values.add(value);
     }
 
     /** Returns sales after this sequence number, in the order of the log; for event streams. */
-    public List<ListedSale> recordedAfter(long seq, int limit) {
-        return statements.all(
+    public List<ListedSale> listRecordedAfter(long seq, int limit) {
+        return statements.queryAll(
                 SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit,
-                row -> new ListedSale(sale(row), row.getLong(12)),
+                row -> new ListedSale(readSale(row), row.getLong(12)),
                 seq);
     }
 
     /** Returns sales voided after this log entry, in the order of the log; for event streams. */
-    public List<Voided> voidedAfter(long entry, int limit) {
-        return statements.all(
+    public List<Voided> listVoidedAfter(long entry, int limit) {
+        return statements.queryAll(
                 COLUMNS + ", entry FROM audit JOIN sales ON id = subject WHERE entry > ? AND what = 'void-sale'"
                         + " ORDER BY entry LIMIT " + limit,
-                row -> new Voided(sale(row), row.getLong(16)),
+                row -> new Voided(readSale(row), row.getLong(16)),
                 entry);
     }
 
     /** Returns the sequence number of the last sale; 0 if there is none. */
     public long lastSeq() {
-        return statements.number("SELECT MAX(seq) FROM sales");
+        return statements.queryNumber("SELECT MAX(seq) FROM sales");
     }
 
     /** Returns the audit trail before this log entry, the latest first. */
-    public List<SalesState.Audit> audit(long before, int limit) {
-        return statements.all(
+    public List<SalesState.Audit> listAudit(long before, int limit) {
+        return statements.queryAll(
                 "SELECT entry, what, subject, by_whom, reason, at_millis FROM audit WHERE entry < ?"
                         + " ORDER BY entry DESC LIMIT " + limit,
                 row -> new SalesState.Audit(
@@ -460,15 +468,15 @@ public class SalesView {
                 before);
     }
 
-    static String hex(Value.Bytes bytes) {
+    static String toHex(Value.Bytes bytes) {
         return HexFormat.of().formatHex(bytes.toArray());
     }
 
-    private static Value.Bytes unhex(String text) {
+    private static Value.Bytes parseHex(String text) {
         return Value.of(HexFormat.of().parseHex(text));
     }
 
-    private static User user(ResultSet row) throws SQLException {
+    private static User readUser(ResultSet row) throws SQLException {
         return new User(
                 new Cpf(row.getString(1)),
                 row.getString(2),
@@ -477,15 +485,15 @@ public class SalesView {
                 row.getString(5));
     }
 
-    private static Chain chain(ResultSet row) throws SQLException {
+    private static Chain readChain(ResultSet row) throws SQLException {
         return new Chain(row.getString(1), row.getString(2));
     }
 
-    private static Store store(ResultSet row) throws SQLException {
+    private static Store readStore(ResultSet row) throws SQLException {
         return new Store(row.getString(1), row.getString(2), row.getString(3), row.getString(4));
     }
 
-    private static Sale sale(ResultSet row) throws SQLException {
+    private static Sale readSale(ResultSet row) throws SQLException {
         long cents = row.getLong(4);
         return new Sale(
                 row.getString(1),
@@ -496,11 +504,11 @@ public class SalesView {
                 row.getInt(6) != 0,
                 row.getString(7),
                 row.getString(8),
-                voiding(row, 9),
-                details(cents < 0, row.getString(13), row.getString(14), row.getString(15)));
+                readVoiding(row, 9),
+                createDetails(cents < 0, row.getString(13), row.getString(14), row.getString(15)));
     }
 
-    private static Sale.Details details(boolean returned, String original, String payment, String customer) {
+    private static Sale.Details createDetails(boolean returned, String original, String payment, String customer) {
         return !returned && payment == null && customer == null
                 ? Sale.Details.NOTHING
                 : new Sale.Details(returned, orEmpty(original), orEmpty(payment), orEmpty(customer));
@@ -510,8 +518,11 @@ public class SalesView {
         return text == null ? "" : text;
     }
 
-    /** Reads who voided something, why and when from {@code column} and the next two; empty if nobody did. */
-    private static Optional<Sale.Voiding> voiding(ResultSet row, int column) throws SQLException {
+    /**
+     * Reads who voided a sale or import, why and when, from {@code column} and the next two columns. Returns empty if
+     * it is not voided.
+     */
+    private static Optional<Sale.Voiding> readVoiding(ResultSet row, int column) throws SQLException {
         String by = row.getString(column);
         return by == null
                 ? Optional.empty()

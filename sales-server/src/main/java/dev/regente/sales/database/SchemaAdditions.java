@@ -3,9 +3,9 @@ package dev.regente.sales.database;
 import java.util.List;
 
 /**
- * Adds the columns and tables introduced after release 0.1. That release ignores them, because it names the columns
- * that it reads and writes. Old and new nodes can therefore exchange databases and snapshots, and the schema version
- * stays the same.
+ * Adds the columns and tables introduced after release 0.1. Release 0.1 ignores these additions, because its statements
+ * name each column that they read or write. Old and new nodes can therefore exchange databases and snapshots, and the
+ * schema version stays the same.
  */
 final class SchemaAdditions {
     private static final List<String> COLUMNS = List.of("original", "payment", "customer");

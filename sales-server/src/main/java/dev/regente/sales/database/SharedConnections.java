@@ -20,21 +20,23 @@ final class SharedConnections {
     private static final QueuedLog LOG = QueuedLog.of(SharedConnections.class);
     private static final int POOL_SIZE = 8;
     private static final int CONNECT_MILLIS = 5_000;
-    /** Socket timeout; far longer than any statement of this program takes. */
+    /** The socket timeout, which is far longer than any statement of this program takes. */
     private static final int SOCKET_TIMEOUT_SECONDS = 30;
     /** Time limit for a health check. */
     static final int PROBE_SECONDS = 2;
     /**
-     * Ends idle transactions. A coordinator that fails during a transaction leaves locks behind. Without this setting
-     * the next one would wait for them until the operating system closes the connection, after two hours.
+     * The setting that makes the server end idle transactions. A coordinator that fails during a transaction leaves
+     * locks behind. Without this setting the next coordinator would wait for these locks until the operating system
+     * closes the connection, after two hours.
      */
     private static final String IDLE_TRANSACTION_TIMEOUT = "idle_in_transaction_session_timeout = '5s'";
 
     private final Supplier<HikariConfig> settings;
     private final boolean pooler;
     /**
-     * Cancels a statement shortly before the socket timeout, which alone would leave the session waiting on the server.
-     * It does not cancel a commit, which would then succeed without its synchronous standby.
+     * The setting that makes the server cancel a statement shortly before the socket timeout. The socket timeout alone
+     * would leave the session waiting on the server. The setting does not cancel a commit, which would then succeed
+     * without its synchronous standby.
      */
     private final String statementTimeout;
 
@@ -45,26 +47,26 @@ final class SharedConnections {
     }
 
     /**
-     * Creates the connections for this URL, and tries it once.
+     * Creates the connections for this URL, and connects once to check the URL.
      *
-     * @throws SQLException if no suitable database answers there
+     * @throws SQLException if no suitable database answers at the URL
      */
-    static SharedConnections to(String url) throws SQLException {
+    static SharedConnections connect(String url) throws SQLException {
         if (Driver.parseURL(url, null) == null) {
             throw new SQLException("the URL is invalid; expected jdbc:postgresql://HOST/DATABASE?user=USER", "08004");
         }
-        unencryptedHost(url)
+        findUnencryptedHost(url)
                 .ifPresent(host -> LOG.warn(
                         "Sales and password hashes may be sent to the database on {} without"
                                 + " encryption. Add sslmode=verify-full to --store",
                         host));
-        HikariConfig first = settings(url);
+        HikariConfig first = createPoolSettings(url);
         first.getDataSourceProperties().setProperty("loginTimeout", Integer.toString(CONNECT_MILLIS / 1_000));
         try (Connection connection = DriverManager.getConnection(url, first.getDataSourceProperties())) {
             boolean pooler = isPooler(connection);
             return new SharedConnections(
                     () -> {
-                        HikariConfig config = settings(url);
+                        HikariConfig config = createPoolSettings(url);
                         if (pooler) {
                             // The next transaction may run in another session, which lacks the statements prepared in
                             // this one.
@@ -78,7 +80,7 @@ final class SharedConnections {
     }
 
     /** Returns the host of the database if it is another machine and the URL permits an unencrypted connection. */
-    static Optional<String> unencryptedHost(String url) {
+    static Optional<String> findUnencryptedHost(String url) {
         Properties settings = Driver.parseURL(url, null);
         String mode = settings.getProperty("sslmode", settings.containsKey("ssl") ? "verify-full" : "prefer");
         return mode.startsWith("verify-") || mode.equals("require")
@@ -89,7 +91,7 @@ final class SharedConnections {
     }
 
     /** Returns the settings of a connection pool. Parameters in the URL take precedence. */
-    static HikariConfig settings(String url) {
+    static HikariConfig createPoolSettings(String url) {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(url);
         config.setMaximumPoolSize(POOL_SIZE);
@@ -97,7 +99,7 @@ final class SharedConnections {
         config.setConnectionTimeout(CONNECT_MILLIS);
         config.setPoolName("sales");
         // A machine that crashes does not close its connections. Without these settings the writer would wait about 15
-        // minutes for TCP to give up, while its node claims to serve.
+        // minutes for TCP to give up, while its node still reports that it serves as the coordinator.
         config.addDataSourceProperty("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
         config.addDataSourceProperty("tcpKeepAlive", "true");
         return config;
@@ -123,7 +125,7 @@ final class SharedConnections {
      * a lock.
      */
     HikariDataSource newWritePool() {
-        HikariConfig config = singleConnectionSettings("sales-writing");
+        HikariConfig config = createSingleConnectionSettings("sales-writing");
         if (!pooler) {
             config.setConnectionInitSql("SET " + IDLE_TRANSACTION_TIMEOUT + "; SET " + statementTimeout);
             return new HikariDataSource(config);
@@ -151,7 +153,7 @@ final class SharedConnections {
     }
 
     HikariDataSource newProbePool() {
-        HikariConfig config = singleConnectionSettings("sales-probing");
+        HikariConfig config = createSingleConnectionSettings("sales-probing");
         config.setConnectionTimeout(PROBE_SECONDS * 1_000L);
         config.setValidationTimeout(PROBE_SECONDS * 500L);
         config.addDataSourceProperty("socketTimeout", Integer.toString(PROBE_SECONDS));
@@ -160,7 +162,7 @@ final class SharedConnections {
     }
 
     /** Returns the settings of a pool with one connection, which is established when the database answers. */
-    private HikariConfig singleConnectionSettings(String name) {
+    private HikariConfig createSingleConnectionSettings(String name) {
         HikariConfig config = settings.get();
         config.setMaximumPoolSize(1);
         config.setInitializationFailTimeout(-1);

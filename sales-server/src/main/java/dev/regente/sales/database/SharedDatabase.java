@@ -21,8 +21,9 @@ import java.util.function.Function;
 
 /**
  * The sales data in one PostgreSQL database that all nodes share. Only the coordinator writes. Each transaction first
- * checks the fencing token, so a former coordinator cannot write once its successor has {@linkplain #seal registered} a
- * higher token. A command is acknowledged when its transaction commits, and is as durable as the database makes it.
+ * checks the fencing token, so a former coordinator cannot write once its successor has {@linkplain #registerToken
+ * registered} a higher token. A command is acknowledged when its transaction commits, and is as durable as the database
+ * makes it.
  */
 public final class SharedDatabase implements SalesData {
     private static final int SCHEMA = 2;
@@ -55,13 +56,13 @@ public final class SharedDatabase implements SalesData {
             this.newerToken = cause.highest();
         }
 
-        /** Returns whether certainly nothing was committed. If false, the outcome is unknown. */
-        public boolean surelyNotDone() {
+        /** Returns true if it is certain that nothing was committed. If the result is false, the outcome is unknown. */
+        public boolean isCertainlyNotCommitted() {
             return surelyNotDone;
         }
 
         /** Returns whether a newer coordinator has registered its token. */
-        public boolean stale() {
+        public boolean isStaleToken() {
             return newerToken > 0;
         }
 
@@ -83,17 +84,18 @@ public final class SharedDatabase implements SalesData {
      * Connects, and creates missing tables.
      *
      * @param url {@code jdbc:postgresql://HOST/DATABASE?user=...&password=...}
-     * @throws DatabaseException with the reason, but without the password
+     * @throws DatabaseException if the database cannot be reached or prepared; the message gives the reason, but never
+     *     the password
      */
     public static SharedDatabase open(String url, String cluster) {
         try {
-            return prepare(SharedConnections.to(url), cluster);
+            return prepare(SharedConnections.connect(url), cluster);
         } catch (SQLException | HikariPool.PoolInitializationException e) {
-            throw failure("connect to", e);
+            throw createFailure("connect to", e);
         }
     }
 
-    private static DatabaseException failure(String action, Exception e) {
+    private static DatabaseException createFailure(String action, Exception e) {
         return new DatabaseException(
                 "cannot " + action + " the database of --store: " + PostgresErrors.describe(e),
                 PostgresErrors.isRetryable(e));
@@ -104,14 +106,14 @@ public final class SharedDatabase implements SalesData {
         try {
             database.guard.prepare(database.readPool);
             database.migrate();
-            database.applied = database.read(SalesView::applied);
+            database.applied = database.read(SalesView::appliedIndex);
             return database;
         } catch (SQLException e) {
             database.close();
-            throw failure("prepare", e);
+            throw createFailure("prepare", e);
         } catch (DatabaseException e) {
             database.close();
-            throw e.getCause() instanceof SQLException cause ? failure("prepare", cause) : e;
+            throw e.getCause() instanceof SQLException cause ? createFailure("prepare", cause) : e;
         }
     }
 
@@ -121,15 +123,15 @@ public final class SharedDatabase implements SalesData {
             // The statements are not closed here, because that would close the connection twice.
             Statements statements = new Statements(connection);
             statements.run(connections.statementTimeoutSql());
-            statements.any("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
-            if (!statements.any("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
+            statements.hasRows("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
+            if (!statements.hasRows("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
                 statements.runFile("postgresql-V" + SCHEMA + ".sql");
             }
-            if (!statements.any("SELECT 1 WHERE to_regclass('import_parts') IS NOT NULL")) {
+            if (!statements.hasRows("SELECT 1 WHERE to_regclass('import_parts') IS NOT NULL")) {
                 // Run this only if needed, because a standby rejects even statements that would change nothing.
                 addMissingTables(statements);
             }
-            int version = statements.meta("schema").map(Integer::parseInt).orElse(0);
+            int version = statements.readMeta("schema").map(Integer::parseInt).orElse(0);
             connection.commit();
             if (version != SCHEMA) {
                 throw new DatabaseException(
@@ -140,7 +142,7 @@ public final class SharedDatabase implements SalesData {
     }
 
     private static void addMissingTables(Statements statements) {
-        List<String> columns = statements.all(
+        List<String> columns = statements.queryAll(
                 "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('sales') AND NOT attisdropped",
                 row -> row.getString(1));
         SchemaAdditions.add(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
@@ -150,26 +152,31 @@ public final class SharedDatabase implements SalesData {
      * Registers the token of a new coordinator, as its first write. On return, older coordinators can write nothing
      * more, and everything they committed can be read.
      */
-    public void seal(long token) throws WriteFailed {
+    public void registerToken(long token) throws WriteFailed {
         try {
             guard.seal(writePool, token);
-            applied = read(SalesView::applied);
+            applied = read(SalesView::appliedIndex);
         } catch (StaleTokenException e) {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
             // Catch every exception, because the writer thread must survive. Its next attempt may succeed.
             throw new WriteFailed(
-                    "cannot register the coordinator's token in the database: " + PostgresErrors.reason(e), true, e);
+                    "cannot register the coordinator's token in the database: " + PostgresErrors.describeReason(e),
+                    true,
+                    e);
         }
     }
 
-    /** Applies commands in this order, in one transaction with this token. One caller at a time. */
+    /**
+     * Applies the commands in order, in one transaction that is guarded by the fencing token. Only one thread may call
+     * this method at a time.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     public List<Decision> apply(long token, List<Value.Bytes> payloads) throws WriteFailed {
         boolean[] decided = new boolean[1];
         try {
             List<Decision> decisions = guard.callInTransaction(writePool, token, connection -> {
-                List<Decision> made = decide(connection, payloads);
+                List<Decision> made = applyCommands(connection, payloads);
                 decided[0] = true;
                 return made;
             });
@@ -178,15 +185,16 @@ public final class SharedDatabase implements SalesData {
         } catch (StaleTokenException e) {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
-            throw new WriteFailed("the database transaction failed: " + PostgresErrors.reason(e), !decided[0], e);
+            throw new WriteFailed(
+                    "the database transaction failed: " + PostgresErrors.describeReason(e), !decided[0], e);
         }
     }
 
-    private static List<Decision> decide(Connection connection, List<Value.Bytes> payloads) {
+    private static List<Decision> applyCommands(Connection connection, List<Value.Bytes> payloads) {
         // The statements are not closed here, because the connection belongs to the fencing guard.
         Statements statements = new Statements(connection);
         long index = Long.parseLong(statements
-                .first("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
+                .queryFirst("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
                 .orElseThrow(() -> new DatabaseException(
                         "the database is damaged: the row 'applied' is missing from the table meta")));
         SqlState state = new SqlState(statements);
@@ -195,7 +203,7 @@ public final class SharedDatabase implements SalesData {
         for (Value.Bytes payload : payloads) {
             index++;
             Command command = CommandCodec.decode(payload);
-            state.storeLayout(CommandCodec.layout(command));
+            state.storeFormatVersion(CommandCodec.requiredLayout(command));
             decisions.add(machine.apply(index, command));
         }
         state.flush();
@@ -204,9 +212,11 @@ public final class SharedDatabase implements SalesData {
     }
 
     /**
-     * Returns why a coordinator on this node could not write now; empty if it could. Blocks for a few seconds at most.
+     * Checks whether the database accepts writes from this node. Returns the reason if it does not, and empty if it
+     * does. If the database is read-only, this method also replaces the pooled connections. It blocks for a few seconds
+     * at most.
      */
-    public Optional<String> trouble() {
+    public Optional<String> probeWritability() {
         try (Connection connection = probePool.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
@@ -222,7 +232,7 @@ public final class SharedDatabase implements SalesData {
             return Optional.of("the database of --store does not answer: "
                     + (e.getCause() == null && e instanceof SQLTransientConnectionException
                             ? "no response within " + SharedConnections.PROBE_SECONDS + " s"
-                            : PostgresErrors.reason(e)));
+                            : PostgresErrors.describeReason(e)));
         }
     }
 

@@ -45,11 +45,11 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public Optional<User> user(Cpf cpf) {
-        return cached(users, cpf, key -> super.user(key));
+    public Optional<User> findUser(Cpf cpf) {
+        return getOrLoad(users, cpf, key -> super.findUser(key));
     }
 
-    private static <K, V> Optional<V> cached(Map<K, V> cache, K key, Function<K, Optional<V>> load) {
+    private static <K, V> Optional<V> getOrLoad(Map<K, V> cache, K key, Function<K, Optional<V>> load) {
         V cached = cache.get(key);
         if (cached != null) {
             return Optional.of(cached);
@@ -63,8 +63,8 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public Optional<Store> store(String id) {
-        return cached(stores, id, key -> super.store(key));
+    public Optional<Store> findStore(String id) {
+        return getOrLoad(stores, id, key -> super.findStore(key));
     }
 
     @Override
@@ -78,7 +78,7 @@ final class SqlState extends SalesView implements SalesState {
                 user.cpf().digits(),
                 user.name(),
                 user.birthYear(),
-                user.role().word(),
+                user.role().code(),
                 user.passwordHash());
     }
 
@@ -88,7 +88,7 @@ final class SqlState extends SalesView implements SalesState {
         statements.run(
                 "INSERT INTO sessions (token_hash, cpf, expires_millis) VALUES (?, ?, ?) ON CONFLICT (token_hash)"
                         + " DO UPDATE SET cpf = excluded.cpf, expires_millis = excluded.expires_millis",
-                hex(session.tokenHash()),
+                toHex(session.tokenHash()),
                 session.cpf().digits(),
                 session.expiresMillis());
     }
@@ -111,13 +111,13 @@ final class SqlState extends SalesView implements SalesState {
 
     @Override
     public void add(Sale sale) {
-        statements.run(INSERT_SALES + VALUES, values(List.of(sale)));
+        statements.run(INSERT_SALES + VALUES, toParameters(List.of(sale)));
         afterInsert(sale);
     }
 
     @Override
     public boolean addIfAbsent(Sale sale) {
-        boolean added = statements.run(INSERT_SALES + VALUES + SKIP_EXISTING, values(List.of(sale))) == 1;
+        boolean added = statements.run(INSERT_SALES + VALUES + SKIP_EXISTING, toParameters(List.of(sale))) == 1;
         if (added) {
             afterInsert(sale);
         }
@@ -134,7 +134,7 @@ final class SqlState extends SalesView implements SalesState {
             int to = from + ROWS_PER_INSERT <= sales.size() ? from + ROWS_PER_INSERT : from + 1;
             added += statements.run(
                     (to - from == 1 ? INSERT_SALES + VALUES : INSERT_MANY) + SKIP_EXISTING,
-                    values(sales.subList(from, to)));
+                    toParameters(sales.subList(from, to)));
             from = to;
         }
         boolean all = added == sales.size();
@@ -148,25 +148,28 @@ final class SqlState extends SalesView implements SalesState {
         return all;
     }
 
-    /** Writes optional fields in a second statement: few sales have them, and imports without them stay fast. */
+    /**
+     * Adds a new sale to the running totals, and writes its optional fields. They need a second statement, because few
+     * sales have them and imports without them should stay fast.
+     */
     private void afterInsert(Sale sale) {
         totals.add(sale, 1);
         Sale.Details details = sale.details();
         if (sale.hasDetails()) {
             statements.run(
                     "UPDATE sales SET original = ?, payment = ?, customer = ? WHERE id = ?",
-                    orNull(details.original()),
-                    orNull(details.payment()),
-                    orNull(details.customer()),
+                    emptyToNull(details.original()),
+                    emptyToNull(details.payment()),
+                    emptyToNull(details.customer()),
                     sale.id());
         }
     }
 
-    private static String orNull(String text) {
+    private static String emptyToNull(String text) {
         return text.isEmpty() ? null : text;
     }
 
-    private static Object[] values(List<Sale> sales) {
+    private static Object[] toParameters(List<Sale> sales) {
         Object[] values = new Object[8 * sales.size()];
         int at = 0;
         for (Sale sale : sales) {
@@ -234,7 +237,7 @@ final class SqlState extends SalesView implements SalesState {
         statements.run(
                 "INSERT INTO batches (id, content_hash, recorded, repeated) VALUES (?, ?, ?, ?)",
                 batch.id(),
-                hex(batch.contentHash()),
+                toHex(batch.contentHash()),
                 batch.recorded(),
                 batch.repeated());
     }
@@ -262,13 +265,13 @@ final class SqlState extends SalesView implements SalesState {
         statements.run(
                 "DELETE FROM sessions WHERE cpf = ? AND token_hash <> ?",
                 cpf.digits(),
-                keep.map(SalesView::hex).orElse(""));
+                keep.map(SalesView::toHex).orElse(""));
     }
 
     /**
      * Stores the newest format version of the entries applied so far. A node must support that version to read the log.
      */
-    void storeLayout(long layout) {
+    void storeFormatVersion(long layout) {
         if (layout > storedLayout) {
             statements.run(
                     "INSERT INTO meta (name, value) VALUES ('layout', ?) ON CONFLICT (name)"
@@ -302,7 +305,7 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void closeSession(Value.Bytes tokenHash) {
         loginsChanged = true;
-        statements.run("DELETE FROM sessions WHERE token_hash = ?", hex(tokenHash));
+        statements.run("DELETE FROM sessions WHERE token_hash = ?", toHex(tokenHash));
     }
 
     @Override
@@ -323,7 +326,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public void audit(Audit line) {
+    public void appendAudit(Audit line) {
         statements.run(
                 "INSERT INTO audit (entry, what, subject, by_whom, reason, at_millis) VALUES (?, ?, ?, ?, ?, ?)",
                 line.index(),

@@ -23,7 +23,7 @@ public final class StateCopy {
     /**
      * Writes a consistent copy of a node's file. The node may have it open and go on writing.
      *
-     * @param target must not exist
+     * @param target the file to write, which must not exist yet
      * @return the log position of the copy
      */
     public static Position create(Path file, Path target) {
@@ -31,7 +31,7 @@ public final class StateCopy {
             // SQLite accepts an empty file as target, and keeps its permissions.
             PrivateFiles.createFile(target);
         } catch (IOException e) {
-            throw new DatabaseException("cannot write " + target + ": " + DatabaseException.reason(e), e);
+            throw new DatabaseException("cannot write " + target + ": " + DatabaseException.describeReason(e), e);
         }
         try (Connection connection = StateFile.connect(file, false);
                 Statements copying = new Statements(connection)) {
@@ -42,7 +42,7 @@ public final class StateCopy {
         } catch (DatabaseException e) {
             throw deletePartial(target, e);
         }
-        return position(target);
+        return readPosition(target);
     }
 
     /** Deletes an incomplete copy, which would prevent the next one. */
@@ -61,23 +61,24 @@ public final class StateCopy {
      */
     public static List<String> verify(Path file) {
         try (Statements reading = open(file)) {
-            List<String> faults = new ArrayList<>(reading.all("PRAGMA integrity_check(10)", row -> row.getString(1)));
+            List<String> faults =
+                    new ArrayList<>(reading.queryAll("PRAGMA integrity_check(10)", row -> row.getString(1)));
             faults.remove("ok");
             if (faults.isEmpty()) {
                 faults.addAll(verifyTotals(reading));
             }
             return faults;
         } catch (SQLException e) {
-            return List.of(DatabaseException.unreadable(e));
+            return List.of(DatabaseException.describeUnreadable(e));
         } catch (DatabaseException e) {
             if (e.getCause() instanceof SQLException cause) {
-                return List.of(DatabaseException.unreadable(cause));
+                return List.of(DatabaseException.describeUnreadable(cause));
             }
             throw e;
         }
     }
 
-    /** Each kind of running total must add up to all valid sales, even a kind that has no rows. */
+    /** Checks that each kind of running total, even one without rows, adds up to the total of all valid sales. */
     private static List<String> verifyTotals(Statements reading) {
         SalesView.Total sales = queryTotal(reading, "SELECT COUNT(*), SUM(cents) FROM sales WHERE voided_by IS NULL");
         List<String> faults = new ArrayList<>();
@@ -93,7 +94,7 @@ public final class StateCopy {
     }
 
     private static SalesView.Total queryTotal(Statements reading, String sql, Object... values) {
-        return reading.first(sql, row -> new SalesView.Total(row.getLong(1), row.getLong(2)), values)
+        return reading.queryFirst(sql, row -> new SalesView.Total(row.getLong(1), row.getLong(2)), values)
                 .orElseThrow();
     }
 
@@ -102,13 +103,13 @@ public final class StateCopy {
     }
 
     /** Returns the log position of a copy. */
-    public static Position position(Path copy) {
-        return withCopy(copy, "read", StateFile::position);
+    public static Position readPosition(Path copy) {
+        return withCopy(copy, "read", StateFile::readPosition);
     }
 
     /** Returns the cluster membership recorded in a backup; empty if it has none. */
-    public static String members(Path copy) {
-        return withCopy(copy, "read", reading -> reading.meta("members").orElse(""));
+    public static String readMembers(Path copy) {
+        return withCopy(copy, "read", reading -> reading.readMeta("members").orElse(""));
     }
 
     /** Records the cluster membership in a backup. An empty text deletes the record. */
@@ -124,15 +125,18 @@ public final class StateCopy {
         withCopy(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
     }
 
-    /** Assigns a copy to another node, for {@link SalesDatabase#install} there. The copy is durable on return. */
-    public static Position adopt(Path copy, String node) {
+    /**
+     * Makes {@code node} the owner of a copy, so that it can {@linkplain SalesDatabase#install install} the copy. The
+     * copy is durable on return.
+     */
+    public static Position assignToNode(Path copy, String node) {
         SQLiteConfig config = new SQLiteConfig();
         config.setSynchronous(SQLiteConfig.SynchronousMode.FULL);
         config.setJournalMode(SQLiteConfig.JournalMode.DELETE);
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy, config.toProperties());
                 Statements writing = new Statements(connection)) {
             connection.setAutoCommit(false);
-            Position end = StateFile.position(writing);
+            Position end = StateFile.readPosition(writing);
             writing.run("UPDATE meta SET value = ? WHERE name = 'node'", node);
             writing.run("UPDATE meta SET value = ? WHERE name = 'installed'", end.toString());
             connection.commit();

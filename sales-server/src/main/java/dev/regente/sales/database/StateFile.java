@@ -17,7 +17,10 @@ final class StateFile {
     private static final int CACHE_KIB = 16_000;
     /** How long a reader waits while another program locks the file. */
     private static final int READER_TIMEOUT_MILLIS = 5_000;
-    /** How long the writer waits for a locked file: not long, as callers wait, and another node can take over. */
+    /**
+     * How long the writer waits for a locked file. The time is short, because clients are waiting and another node can
+     * take over.
+     */
     private static final int WRITER_TIMEOUT_MILLIS = 1_000;
 
     private StateFile() {}
@@ -36,9 +39,11 @@ final class StateFile {
             if (readOnly) {
                 statement.execute("PRAGMA query_only = true");
             } else {
-                // Sales change the same pages again and again: a checkpoint writes each once for many transactions.
+                // Sales change the same pages again and again. Infrequent checkpoints write each page only once for
+                // many transactions.
                 statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
-                // Each sale changes four indexes, and a refused batch is rolled back: both need cache.
+                // A large cache helps, because each sale changes four indexes and a rejected batch has to be rolled
+                // back.
                 statement.execute("PRAGMA cache_size = -" + CACHE_KIB);
                 statement.execute("PRAGMA temp_store = MEMORY");
             }
@@ -50,10 +55,10 @@ final class StateFile {
     /**
      * Creates the tables in a new file, and rejects a file that this node cannot use.
      *
-     * @throws DatabaseException if it belongs to another program version or to another node
+     * @throws DatabaseException if the file has another schema version or belongs to another node
      */
     static void prepare(Path file, String node, Statements statements) {
-        long version = statements.number("PRAGMA user_version");
+        long version = statements.queryNumber("PRAGMA user_version");
         if (version > SCHEMA) {
             throw new DatabaseException(file + " was written by a newer release (schema version " + version
                     + "). Upgrade this node; it supports only version " + SCHEMA);
@@ -70,22 +75,25 @@ final class StateFile {
         }
         SchemaAdditions.add(
                 statements,
-                statements.all("PRAGMA table_info(sales)", row -> row.getString("name")),
+                statements.queryAll("PRAGMA table_info(sales)", row -> row.getString("name")),
                 "TEXT",
                 "INTEGER");
-        String owner = statements.meta("node").orElse("nobody");
+        String owner = statements.readMeta("node").orElse("nobody");
         if (!owner.equals(node)) {
             throw new DatabaseException(
                     file + " belongs to " + owner + ", not to " + node + ": give each node its own --data");
         }
     }
 
-    static Position position(Statements reading) {
-        return new Position(Long.parseLong(reading.meta("applied_term").orElse("0")), reading.applied());
+    static Position readPosition(Statements reading) {
+        return new Position(Long.parseLong(reading.readMeta("applied_term").orElse("0")), reading.readAppliedIndex());
     }
 
-    /** Returns the log position of the last snapshot installed from another node; START if there was none. */
-    static Position installed(Statements reading) {
-        return reading.meta("installed").map(Position::parse).orElse(Position.START);
+    /**
+     * Returns the log position of the last snapshot installed from another node, or {@link Position#START} if there was
+     * none.
+     */
+    static Position readInstalledPosition(Statements reading) {
+        return reading.readMeta("installed").map(Position::parse).orElse(Position.START);
     }
 }

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A connection that prepares each statement only once. Not thread-safe. */
+/** Runs SQL statements on one database connection, and caches the prepared statements. Not thread-safe. */
 final class Statements implements AutoCloseable {
     private final Connection connection;
     private final Map<String, PreparedStatement> prepared = new HashMap<>();
 
+    /** Converts the current row of a result set to an object. */
     interface Row<T> {
         T read(ResultSet row) throws SQLException;
     }
@@ -27,7 +28,7 @@ final class Statements implements AutoCloseable {
         this.connection = connection;
     }
 
-    /** Runs a statement that changes rows, and returns their number. */
+    /** Runs a statement that changes rows, and returns the number of changed rows. */
     int run(String sql, Object... values) {
         try {
             return bind(sql, values).executeUpdate();
@@ -51,7 +52,7 @@ final class Statements implements AutoCloseable {
         }
     }
 
-    <T> List<T> all(String sql, Row<T> row, Object... values) {
+    <T> List<T> queryAll(String sql, Row<T> row, Object... values) {
         try (ResultSet rows = bind(sql, values).executeQuery()) {
             List<T> found = new ArrayList<>();
             while (rows.next()) {
@@ -63,30 +64,30 @@ final class Statements implements AutoCloseable {
         }
     }
 
-    <T> Optional<T> first(String sql, Row<T> row, Object... values) {
-        return all(sql, row, values).stream().findFirst();
+    <T> Optional<T> queryFirst(String sql, Row<T> row, Object... values) {
+        return queryAll(sql, row, values).stream().findFirst();
     }
 
-    boolean any(String sql, Object... values) {
-        return first(sql, row -> Boolean.TRUE, values).isPresent();
+    boolean hasRows(String sql, Object... values) {
+        return queryFirst(sql, row -> Boolean.TRUE, values).isPresent();
     }
 
     /** Returns the number that a query finds; 0 if there is none. */
-    long number(String sql, Object... values) {
-        return first(sql, row -> row.getLong(1), values).orElse(0L);
+    long queryNumber(String sql, Object... values) {
+        return queryFirst(sql, row -> row.getLong(1), values).orElse(0L);
     }
 
     /** Returns the index of the last log entry in the state. */
-    long applied() {
-        return meta("applied")
+    long readAppliedIndex() {
+        return readMeta("applied")
                 .map(Long::parseLong)
                 .orElseThrow(() -> new DatabaseException(
                         "the database is damaged: the row 'applied' is missing from the table meta"));
     }
 
     /** Returns a value from the table {@code meta}. */
-    Optional<String> meta(String name) {
-        return first("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
+    Optional<String> readMeta(String name) {
+        return queryFirst("SELECT value FROM meta WHERE name = ?", row -> row.getString(1), name);
     }
 
     private PreparedStatement bind(String sql, Object... values) throws SQLException {

@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Encodes a batch compactly: each seller and store once, and each sale as a sequence without field names. */
+/**
+ * Encodes a batch of sales compactly for the log. Each seller and store is written only once, and each sale is written
+ * as a sequence of values without field names.
+ */
 final class BatchCodec {
     static final String NAME = "record-batch";
 
@@ -21,8 +24,8 @@ final class BatchCodec {
         for (Sale sale : batch.sales()) {
             List<Value> fields = new ArrayList<>(8);
             fields.add(Value.of(sale.id()));
-            fields.add(Value.of(indexOf(sellers, sale.seller().digits())));
-            fields.add(Value.of(indexOf(stores, sale.store())));
+            fields.add(Value.of(assignIndex(sellers, sale.seller().digits())));
+            fields.add(Value.of(assignIndex(stores, sale.store())));
             fields.add(Value.of(sale.amount().value()));
             fields.add(Value.of(sale.date().toEpochDay()));
             fields.add(Value.of(sale.dateGiven() ? 1 : 0));
@@ -31,7 +34,7 @@ final class BatchCodec {
                 fields.add(Value.of(sale.note()));
             }
             if (sale.hasDetails()) {
-                fields.add(CommandCodec.details(sale.details()));
+                fields.add(CommandCodec.encodeDetails(sale.details()));
             }
             sales.add(new Value.Seq(fields));
         }
@@ -49,15 +52,16 @@ final class BatchCodec {
                 .orElse(rec);
     }
 
-    private static int indexOf(Map<String, Integer> indexes, String text) {
+    private static int assignIndex(Map<String, Integer> indexes, String text) {
         indexes.putIfAbsent(text, indexes.size());
         return indexes.get(text);
     }
 
     static Command.RecordBatch fromRecord(Value.Rec rec) {
-        List<Cpf> sellers =
-                rec.seq("sellers").stream().map(seller -> new Cpf(text(seller))).toList();
-        List<String> stores = rec.seq("stores").stream().map(BatchCodec::text).toList();
+        List<Cpf> sellers = rec.seq("sellers").stream()
+                .map(seller -> new Cpf(toText(seller)))
+                .toList();
+        List<String> stores = rec.seq("stores").stream().map(BatchCodec::toText).toList();
         List<Sale> sales = new ArrayList<>();
         for (Value value : rec.seq("sales")) {
             List<Value> fields = ((Value.Seq) value).items();
@@ -65,16 +69,16 @@ final class BatchCodec {
                 throw new IllegalArgumentException("expected 6, 8 or 9 fields in a sale, but found " + fields.size());
             }
             sales.add(new Sale(
-                    text(fields.get(0)),
+                    toText(fields.get(0)),
                     get(sellers, fields.get(1)),
                     get(stores, fields.get(2)),
-                    new Cents(number(fields.get(3))),
-                    LocalDate.ofEpochDay(number(fields.get(4))),
-                    number(fields.get(5)) != 0,
-                    fields.size() > 6 ? text(fields.get(6)) : "",
-                    fields.size() > 6 ? text(fields.get(7)) : "",
+                    new Cents(toNumber(fields.get(3))),
+                    LocalDate.ofEpochDay(toNumber(fields.get(4))),
+                    toNumber(fields.get(5)) != 0,
+                    fields.size() > 6 ? toText(fields.get(6)) : "",
+                    fields.size() > 6 ? toText(fields.get(7)) : "",
                     Optional.empty(),
-                    fields.size() > 8 ? CommandCodec.details(fields.get(8)) : Sale.Details.NOTHING));
+                    fields.size() > 8 ? CommandCodec.decodeDetails(fields.get(8)) : Sale.Details.NOTHING));
         }
         return new Command.RecordBatch(
                 rec.text("id"),
@@ -89,7 +93,7 @@ final class BatchCodec {
     }
 
     private static <T> T get(List<T> list, Value index) {
-        long number = number(index);
+        long number = toNumber(index);
         if (number < 0 || number >= list.size()) {
             throw new IllegalArgumentException(
                     "a sale refers to a seller or store that is not in the batch, at index " + number);
@@ -97,11 +101,11 @@ final class BatchCodec {
         return list.get((int) number);
     }
 
-    private static String text(Value value) {
+    private static String toText(Value value) {
         return ((Value.Text) value).value();
     }
 
-    private static long number(Value value) {
+    private static long toNumber(Value value) {
         return ((Value.Num) value).value();
     }
 }

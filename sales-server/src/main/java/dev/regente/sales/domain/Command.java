@@ -19,19 +19,22 @@ public sealed interface Command {
      */
     record RegisterUser(User user, Optional<Cpf> by, long atMillis) implements Command {}
 
-    /** Creates the first manager; declined if there is one. Only an operator of a node can propose it. */
+    /**
+     * Creates the first manager. The command is declined if a manager already exists. Only the operator of a node can
+     * propose it.
+     */
     record FirstManager(User user, long atMillis) implements Command {}
 
     /** Opens a session. The coordinator has already checked the password. */
     record OpenSession(Session session, long atMillis) implements Command {}
 
-    /** Counts a wrong password; too many lock the account for a while. */
+    /** Counts a failed login. Too many failed logins lock the account for a while. */
     record NoteFailedLogin(Cpf cpf, long atMillis) implements Command {}
 
     /**
      * Changes a password, ends the user's other sessions and unlocks the account.
      *
-     * @param by the user, or a manager
+     * @param by who changes the password: either the user or a manager
      * @param keep the session that stays open, if any
      */
     record ChangePassword(Cpf cpf, String passwordHash, Cpf by, Optional<Value.Bytes> keep, long atMillis)
@@ -44,19 +47,19 @@ public sealed interface Command {
 
     /**
      * Closes an account: ends its sessions and refuses its password. Its sales stay. A new password from a manager
-     * opens it again.
+     * reopens the account.
      *
-     * @param by a manager; empty for an operator of a node
+     * @param by the manager who closes the account; empty if the operator of a node closes it
      */
     record CloseAccount(Cpf cpf, Optional<Cpf> by, long atMillis) implements Command {}
 
-    /** Ends a session; no effect if there is none. */
+    /** Ends a session. The command has no effect if the session does not exist. */
     record CloseSession(Value.Bytes tokenHash) implements Command {}
 
     /**
      * Records a sale.
      *
-     * @param sale with the given date, or else the coordinator's current date
+     * @param sale the sale, with the date that the client sent, or else with the coordinator's current date
      * @param today the coordinator's current date in the server's time zone: later dates are in the future
      */
     record RecordSale(Sale sale, LocalDate today, long atMillis) implements Command {}
@@ -64,9 +67,11 @@ public sealed interface Command {
     /**
      * Records all of these sales or none.
      *
-     * @param id chosen by the client, to detect repeats
-     * @param contentHash of the client's request, to distinguish a repeat from another batch with the same id
-     * @param by a manager, who may record forevery seller, or the seller of all sales
+     * @param id the id of the batch, which the client chooses so that retries can be detected
+     * @param contentHash the hash of the client's request, which distinguishes a retry from another batch with the same
+     *     id
+     * @param by the user who sends the batch: either a manager, who may record sales for every seller, or the seller of
+     *     all its sales
      * @param source the import to which the batch belongs, if any
      */
     record RecordBatch(
@@ -85,7 +90,7 @@ public sealed interface Command {
             sales = List.copyOf(sales);
         }
 
-        /** A batch without an import. */
+        /** Creates a batch that belongs to no import. */
         public RecordBatch(
                 String id, Value.Bytes contentHash, List<Sale> sales, LocalDate today, Cpf by, long atMillis) {
             this(id, contentHash, sales, today, by, atMillis, Optional.empty());
@@ -95,15 +100,15 @@ public sealed interface Command {
     /**
      * A file that a client imports in several batches.
      *
-     * @param id the same for all batches
-     * @param file its name, for display
+     * @param id the id of the import, which is the same in all of its batches
+     * @param file the name of the file, for display
      */
     record Source(String id, String file) {}
 
     /** Voids a sale. */
     record VoidSale(String sale, Sale.Voiding by) implements Command {}
 
-    /** Voids the next sales of an import, at most {@link SalesImports#STEP}. */
+    /** Voids up to {@link SalesImports#STEP} further sales of an import. */
     record VoidImport(String source, Sale.Voiding by) implements Command {}
 
     /** Restores the next sales of a voided import. */
@@ -113,7 +118,10 @@ public sealed interface Command {
 
     record AddStore(Store store, Cpf by, long atMillis) implements Command {}
 
-    /** Fills an empty system. It is one entry, so that a crash cannot leave half of it. */
+    /**
+     * Loads sample data into an empty system. All data is in one log entry, so that a crash cannot leave it half
+     * loaded.
+     */
     record Seed(List<User> users, List<Chain> chains, List<Store> stores, List<Sale> sales) implements Command {
         public Seed {
             users = List.copyOf(users);

@@ -29,11 +29,11 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static Value.Bytes encode(Command command) {
-        return Value.of(ValueCodec.encode(toRecord(command).with("v", layout(command))));
+        return Value.of(ValueCodec.encode(toRecord(command).with("v", requiredLayout(command))));
     }
 
-    /** Returns the oldest layout that has this command. */
-    public static long layout(Command command) {
+    /** Returns the oldest layout in which this command can be encoded. */
+    public static long requiredLayout(Command command) {
         if (command instanceof Command.CloseAccount) {
             return CLOSED_ACCOUNTS;
         }
@@ -53,7 +53,8 @@ public final class CommandCodec {
     public static Command decode(Value.Bytes bytes) {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Rec rec)) {
-                throw new IllegalArgumentException("expected a record");
+                throw new IllegalArgumentException(
+                        "expected the log entry to be an encoded record, but it is another kind of value");
             }
             if (rec.num("v") < VERSION || rec.num("v") > NEWEST) {
                 throw new IllegalArgumentException("the entry has format version " + rec.num("v")
@@ -68,11 +69,11 @@ public final class CommandCodec {
     private static Value.Rec toRecord(Command command) {
         if (command instanceof Command.RegisterUser c) {
             return Value.rec("register-user")
-                    .with("user", user(c.user()))
+                    .with("user", encodeUser(c.user()))
                     .with("by", c.by().map(Cpf::digits).orElse(""))
                     .with("at", c.atMillis());
         } else if (command instanceof Command.FirstManager c) {
-            return Value.rec("first-manager").with("user", user(c.user())).with("at", c.atMillis());
+            return Value.rec("first-manager").with("user", encodeUser(c.user())).with("at", c.atMillis());
         } else if (command instanceof Command.OpenSession c) {
             return Value.rec("open-session")
                     .with("token", c.session().tokenHash())
@@ -83,7 +84,7 @@ public final class CommandCodec {
             return Value.rec("close-session").with("token", c.tokenHash());
         } else if (command instanceof Command.RecordSale c) {
             return Value.rec("record-sale")
-                    .with("sale", sale(c.sale()))
+                    .with("sale", encodeSale(c.sale()))
                     .with("today", c.today().toString())
                     .with("at", c.atMillis());
         } else if (command instanceof Command.RecordBatch c) {
@@ -103,50 +104,51 @@ public final class CommandCodec {
                     .with("by", c.by().map(Cpf::digits).orElse(""))
                     .with("at", c.atMillis());
         } else if (command instanceof Command.VoidSale c) {
-            return voiding(Value.rec("void-sale").with("sale", c.sale()), c.by());
+            return addVoiding(Value.rec("void-sale").with("sale", c.sale()), c.by());
         } else if (command instanceof Command.VoidImport c) {
-            return voiding(Value.rec("void-import").with("import", c.source()), c.by());
+            return addVoiding(Value.rec("void-import").with("import", c.source()), c.by());
         } else if (command instanceof Command.RestoreImport c) {
-            return voiding(Value.rec("restore-import").with("import", c.source()), c.by());
+            return addVoiding(Value.rec("restore-import").with("import", c.source()), c.by());
         } else if (command instanceof Command.AddChain c) {
             return Value.rec("add-chain")
-                    .with("chain", chain(c.chain()))
+                    .with("chain", encodeChain(c.chain()))
                     .with("by", c.by().digits())
                     .with("at", c.atMillis());
         } else if (command instanceof Command.AddStore c) {
             return Value.rec("add-store")
-                    .with("store", store(c.store()))
+                    .with("store", encodeStore(c.store()))
                     .with("by", c.by().digits())
                     .with("at", c.atMillis());
         } else {
             Command.Seed c = (Command.Seed) command;
             return Value.rec("seed")
-                    .with("users", Value.seq(c.users(), CommandCodec::user))
-                    .with("chains", Value.seq(c.chains(), CommandCodec::chain))
-                    .with("stores", Value.seq(c.stores(), CommandCodec::store))
-                    .with("sales", Value.seq(c.sales(), CommandCodec::sale));
+                    .with("users", Value.seq(c.users(), CommandCodec::encodeUser))
+                    .with("chains", Value.seq(c.chains(), CommandCodec::encodeChain))
+                    .with("stores", Value.seq(c.stores(), CommandCodec::encodeStore))
+                    .with("sales", Value.seq(c.sales(), CommandCodec::encodeSale));
         }
     }
 
-    private static Value.Rec voiding(Value.Rec rec, Sale.Voiding by) {
+    private static Value.Rec addVoiding(Value.Rec rec, Sale.Voiding by) {
         return rec.with("by", by.by().digits()).with("reason", by.reason()).with("at", by.atMillis());
     }
 
-    private static Sale.Voiding voiding(Value.Rec rec) {
+    private static Sale.Voiding decodeVoiding(Value.Rec rec) {
         return new Sale.Voiding(new Cpf(rec.text("by")), rec.text("reason"), rec.num("at"));
     }
 
     private static Command fromRecord(Value.Rec rec) {
         return switch (rec.name()) {
-            case "register-user" -> new Command.RegisterUser(user(rec.rec("user")), cpf(rec.text("by")), rec.num("at"));
-            case "first-manager" -> new Command.FirstManager(user(rec.rec("user")), rec.num("at"));
+            case "register-user" ->
+                new Command.RegisterUser(decodeUser(rec.rec("user")), decodeOptionalCpf(rec.text("by")), rec.num("at"));
+            case "first-manager" -> new Command.FirstManager(decodeUser(rec.rec("user")), rec.num("at"));
             case "open-session" ->
                 new Command.OpenSession(
                         new Session((Value.Bytes) rec.get("token"), new Cpf(rec.text("cpf")), rec.num("expires")),
                         rec.num("at"));
             case "close-session" -> new Command.CloseSession((Value.Bytes) rec.get("token"));
             case "record-sale" ->
-                new Command.RecordSale(sale(rec.rec("sale")), LocalDate.parse(rec.text("today")), rec.num("at"));
+                new Command.RecordSale(decodeSale(rec.rec("sale")), LocalDate.parse(rec.text("today")), rec.num("at"));
             case BatchCodec.NAME -> BatchCodec.fromRecord(rec);
             case "note-failed-login" -> new Command.NoteFailedLogin(new Cpf(rec.text("cpf")), rec.num("at"));
             case "change-password" ->
@@ -157,36 +159,38 @@ public final class CommandCodec {
                         Optional.of((Value.Bytes) rec.get("keep")).filter(keep -> keep.length() > 0),
                         rec.num("at"));
             case "close-account" ->
-                new Command.CloseAccount(new Cpf(rec.text("cpf")), cpf(rec.text("by")), rec.num("at"));
-            case "void-sale" -> new Command.VoidSale(rec.text("sale"), voiding(rec));
-            case "void-import" -> new Command.VoidImport(rec.text("import"), voiding(rec));
-            case "restore-import" -> new Command.RestoreImport(rec.text("import"), voiding(rec));
-            case "add-chain" -> new Command.AddChain(chain(rec.rec("chain")), new Cpf(rec.text("by")), rec.num("at"));
-            case "add-store" -> new Command.AddStore(store(rec.rec("store")), new Cpf(rec.text("by")), rec.num("at"));
+                new Command.CloseAccount(new Cpf(rec.text("cpf")), decodeOptionalCpf(rec.text("by")), rec.num("at"));
+            case "void-sale" -> new Command.VoidSale(rec.text("sale"), decodeVoiding(rec));
+            case "void-import" -> new Command.VoidImport(rec.text("import"), decodeVoiding(rec));
+            case "restore-import" -> new Command.RestoreImport(rec.text("import"), decodeVoiding(rec));
+            case "add-chain" ->
+                new Command.AddChain(decodeChain(rec.rec("chain")), new Cpf(rec.text("by")), rec.num("at"));
+            case "add-store" ->
+                new Command.AddStore(decodeStore(rec.rec("store")), new Cpf(rec.text("by")), rec.num("at"));
             case "seed" ->
                 new Command.Seed(
-                        list(rec.seq("users"), CommandCodec::user),
-                        list(rec.seq("chains"), CommandCodec::chain),
-                        list(rec.seq("stores"), CommandCodec::store),
-                        list(rec.seq("sales"), CommandCodec::sale));
+                        decodeList(rec.seq("users"), CommandCodec::decodeUser),
+                        decodeList(rec.seq("chains"), CommandCodec::decodeChain),
+                        decodeList(rec.seq("stores"), CommandCodec::decodeStore),
+                        decodeList(rec.seq("sales"), CommandCodec::decodeSale));
             default -> throw new IllegalArgumentException("unknown command " + rec.name());
         };
     }
 
-    private static <T> List<T> list(List<Value> values, Function<Value.Rec, T> each) {
+    private static <T> List<T> decodeList(List<Value> values, Function<Value.Rec, T> each) {
         return values.stream().map(Value.Rec.class::cast).map(each).toList();
     }
 
-    private static Value.Rec user(User user) {
+    private static Value.Rec encodeUser(User user) {
         return Value.rec("user")
                 .with("cpf", user.cpf().digits())
                 .with("name", user.name())
                 .with("born", user.birthYear())
-                .with("role", user.role().word())
+                .with("role", user.role().code())
                 .with("hash", user.passwordHash());
     }
 
-    private static User user(Value.Rec rec) {
+    private static User decodeUser(Value.Rec rec) {
         return new User(
                 new Cpf(rec.text("cpf")),
                 rec.text("name"),
@@ -195,15 +199,15 @@ public final class CommandCodec {
                 rec.text("hash"));
     }
 
-    private static Value.Rec chain(Chain chain) {
+    private static Value.Rec encodeChain(Chain chain) {
         return Value.rec("chain").with("id", chain.id()).with("name", chain.name());
     }
 
-    private static Chain chain(Value.Rec rec) {
+    private static Chain decodeChain(Value.Rec rec) {
         return new Chain(rec.text("id"), rec.text("name"));
     }
 
-    private static Value.Rec store(Store store) {
+    private static Value.Rec encodeStore(Store store) {
         return Value.rec("store")
                 .with("id", store.id())
                 .with("name", store.name())
@@ -211,12 +215,12 @@ public final class CommandCodec {
                 .with("chain", store.chain());
     }
 
-    private static Store store(Value.Rec rec) {
+    private static Store decodeStore(Value.Rec rec) {
         return new Store(rec.text("id"), rec.text("name"), rec.text("cnpj"), rec.text("chain"));
     }
 
-    /** Returns a command never contains a voided sale: voiding is a command of its own. */
-    private static Value.Rec sale(Sale sale) {
+    /** Encodes a sale. A command never contains a voided sale, because voiding is a separate command. */
+    private static Value.Rec encodeSale(Sale sale) {
         Value.Rec rec = Value.rec("sale")
                 .with("id", sale.id())
                 .with("seller", sale.seller().digits())
@@ -227,11 +231,11 @@ public final class CommandCodec {
         if (!sale.product().isEmpty() || !sale.note().isEmpty()) {
             rec = rec.with("product", sale.product()).with("note", sale.note());
         }
-        return sale.hasDetails() ? rec.with("more", details(sale.details())) : rec;
+        return sale.hasDetails() ? rec.with("more", encodeDetails(sale.details())) : rec;
     }
 
     /** Encodes the optional details of a sale as a sequence without names, for single sales and batches. */
-    static Value.Seq details(Sale.Details details) {
+    static Value.Seq encodeDetails(Sale.Details details) {
         return new Value.Seq(List.of(
                 Value.of(details.returned() ? 1 : 0),
                 Value.of(details.original()),
@@ -239,7 +243,7 @@ public final class CommandCodec {
                 Value.of(details.customer())));
     }
 
-    static Sale.Details details(Value value) {
+    static Sale.Details decodeDetails(Value value) {
         List<Value> fields = ((Value.Seq) value).items();
         return new Sale.Details(
                 ((Value.Num) fields.get(0)).value() != 0,
@@ -248,7 +252,7 @@ public final class CommandCodec {
                 ((Value.Text) fields.get(3)).value());
     }
 
-    private static Sale sale(Value.Rec rec) {
+    private static Sale decodeSale(Value.Rec rec) {
         return new Sale(
                 rec.text("id"),
                 new Cpf(rec.text("seller")),
@@ -259,10 +263,10 @@ public final class CommandCodec {
                 rec.has("product") ? rec.text("product") : "",
                 rec.has("note") ? rec.text("note") : "",
                 Optional.empty(),
-                rec.has("more") ? details(rec.get("more")) : Sale.Details.NOTHING);
+                rec.has("more") ? decodeDetails(rec.get("more")) : Sale.Details.NOTHING);
     }
 
-    private static Optional<Cpf> cpf(String digits) {
+    private static Optional<Cpf> decodeOptionalCpf(String digits) {
         return digits.isEmpty() ? Optional.empty() : Optional.of(new Cpf(digits));
     }
 }

@@ -25,17 +25,17 @@ public record Cpf(String digits) implements Comparable<Cpf> {
     public boolean hasValidCheckDigits() {
         // Eleven equal digits pass the check, but no such number was ever issued.
         boolean allEqual = digits.chars().distinct().count() == 1;
-        return !allEqual && digit(9) == checkDigit(9) && digit(10) == checkDigit(10);
+        return !allEqual && digitAt(9) == computeCheckDigit(9) && digitAt(10) == computeCheckDigit(10);
     }
 
-    private int digit(int i) {
+    private int digitAt(int i) {
         return digits.charAt(i) - '0';
     }
 
-    private int checkDigit(int count) {
+    private int computeCheckDigit(int count) {
         int sum = 0;
         for (int i = 0; i < count; i++) {
-            sum += digit(i) * (count + 1 - i);
+            sum += digitAt(i) * (count + 1 - i);
         }
         int rest = sum % 11;
         return rest < 2 ? 0 : 11 - rest;
@@ -46,7 +46,7 @@ public record Cpf(String digits) implements Comparable<Cpf> {
         return digits.compareTo(other.digits);
     }
 
-    /** Shows only the last two digits, to keep whole numbers out of logs. */
+    /** Shows only the last two digits, to keep complete CPFs out of logs. */
     @Override
     public String toString() {
         return "*********" + digits.substring(LENGTH - 2);

@@ -48,8 +48,8 @@ public sealed interface Decision {
     /**
      * Sales of an import were voided or restored.
      *
-     * @param changed how many, by this command
-     * @param more whether sales are left: the same command changes the next ones
+     * @param changed the number of sales that this command changed
+     * @param more whether more sales remain to be changed; repeating the command changes the next ones
      */
     record ImportChanged(String source, int changed, boolean more) implements Decision {}
 
@@ -88,12 +88,12 @@ public sealed interface Decision {
         UNKNOWN_CHAIN("unknown-chain"),
         UNKNOWN_SALE("unknown-sale"),
         UNKNOWN_IMPORT("unknown-import"),
-        /** The returns exceed the sale. */
+        /** The returns of a sale would add up to more than its amount. */
         RETURN_TOO_LARGE("return-too-large"),
-        /** The sale has valid returns. */
+        /** The sale cannot be voided, because it has returns that are not voided. */
         HAS_RETURNS("has-returns"),
         CPF_TAKEN("cpf-taken"),
-        /** The id belongs to something with other content. */
+        /** The id is already used by a sale, batch, chain or store with different content. */
         OTHER_CONTENT("other-content"),
         /** The sale was already voided, by another manager or for another reason. */
         ALREADY_VOID("already-void"),
@@ -118,7 +118,7 @@ public sealed interface Decision {
         }
 
         /** Returns the code used in HTTP responses. */
-        public String word() {
+        public String code() {
             return word;
         }
     }

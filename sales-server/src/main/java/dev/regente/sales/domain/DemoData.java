@@ -27,13 +27,13 @@ public final class DemoData {
     private DemoData() {}
 
     /** Returns whether this is the published login of a sample user. */
-    public static boolean isLogin(Cpf cpf, String password) {
+    public static boolean isSampleLogin(Cpf cpf, String password) {
         return password.equals(PASSWORD)
                 && seed("").users().stream().anyMatch(user -> user.cpf().equals(cpf));
     }
 
     /**
-     * Returns the command that loads the sample data, with the last sale on this day and the others in the 75 days
+     * Returns the command that loads the sample data, with the last sale on {@code today} and the others in the 75 days
      * before.
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
@@ -73,18 +73,18 @@ public final class DemoData {
                         new Store("martins-1", "Lojas Martins 1", "33333333000101", "lojas-martins"),
                         new Store("martins-2", "Lojas Martins 2", "33333333000202", "lojas-martins")),
                 List.of(
-                        sale(1, "2023-01-17", PEDRO, "atakadao-leste", 300_00),
-                        sale(2, "2023-01-30", JOAO, "max-atacado-sul", 180_00),
-                        sale(3, "2023-02-08", MARIA, "max-atacado-centro", 100_00),
-                        sale(4, "2023-02-21", ANA, "martins-2", 340_00),
-                        sale(5, "2023-03-10", JOAO, "atakadao-norte", 150_00),
-                        sale(6, "2023-03-27", ANA, "max-atacado-sul", 160_00),
-                        sale(7, "2023-04-12", MARIA, "martins-1", 150_00),
-                        sale(8, "2023-05-02", PEDRO, "atakadao-leste", 230_00),
-                        sale(9, "2023-05-15", ANA, "martins-1", 60_00)));
+                        createSale(1, "2023-01-17", PEDRO, "atakadao-leste", 300_00),
+                        createSale(2, "2023-01-30", JOAO, "max-atacado-sul", 180_00),
+                        createSale(3, "2023-02-08", MARIA, "max-atacado-centro", 100_00),
+                        createSale(4, "2023-02-21", ANA, "martins-2", 340_00),
+                        createSale(5, "2023-03-10", JOAO, "atakadao-norte", 150_00),
+                        createSale(6, "2023-03-27", ANA, "max-atacado-sul", 160_00),
+                        createSale(7, "2023-04-12", MARIA, "martins-1", 150_00),
+                        createSale(8, "2023-05-02", PEDRO, "atakadao-leste", 230_00),
+                        createSale(9, "2023-05-15", ANA, "martins-1", 60_00)));
     }
 
-    private static Sale sale(int number, String date, Cpf seller, String store, long cents) {
+    private static Sale createSale(int number, String date, Cpf seller, String store, long cents) {
         return new Sale("demo-" + number, seller, store, new Cents(cents), LocalDate.parse(date), true);
     }
 }

@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The state in memory: the reference implementation for tests of the database. */
+/**
+ * A {@link SalesState} that is kept in memory. Tests use it as the reference implementation with which they compare the
+ * database.
+ */
 public final class InMemoryState implements SalesState {
     private final Map<Cpf, User> users = new TreeMap<>();
     private final List<Session> sessions = new ArrayList<>();
@@ -23,27 +26,27 @@ public final class InMemoryState implements SalesState {
     private final Map<String, String> importOfSale = new TreeMap<>();
 
     @Override
-    public Optional<User> user(Cpf cpf) {
+    public Optional<User> findUser(Cpf cpf) {
         return Optional.ofNullable(users.get(cpf));
     }
 
     /** Returns the session with this token hash, expired or not. */
-    public Optional<Session> session(Value.Bytes tokenHash) {
+    public Optional<Session> findSession(Value.Bytes tokenHash) {
         return sessions.stream().filter(s -> s.tokenHash().equals(tokenHash)).findFirst();
     }
 
     @Override
-    public Optional<Chain> chain(String id) {
+    public Optional<Chain> findChain(String id) {
         return Optional.ofNullable(chains.get(id));
     }
 
     @Override
-    public Optional<Store> store(String id) {
+    public Optional<Store> findStore(String id) {
         return Optional.ofNullable(stores.get(id));
     }
 
     @Override
-    public Optional<Sale> sale(String id) {
+    public Optional<Sale> findSale(String id) {
         return Optional.ofNullable(sales.get(id));
     }
 
@@ -92,11 +95,11 @@ public final class InMemoryState implements SalesState {
 
     @Override
     public void markValid(Sale sale) {
-        sales.put(sale.id(), sale.notVoided());
+        sales.put(sale.id(), sale.withoutVoiding());
     }
 
     @Override
-    public long returned(String sale) {
+    public long sumReturns(String sale) {
         return sales.values().stream()
                 .filter(each ->
                         each.voided().isEmpty() && each.details().original().equals(sale))
@@ -105,7 +108,7 @@ public final class InMemoryState implements SalesState {
     }
 
     @Override
-    public Optional<Import> imported(String id) {
+    public Optional<Import> findImport(String id) {
         return Optional.ofNullable(imports.get(id));
     }
 
@@ -121,7 +124,7 @@ public final class InMemoryState implements SalesState {
     }
 
     @Override
-    public List<Sale> ofImport(String id, Optional<Sale.Voiding> voided, int limit) {
+    public List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit) {
         return sales.values().stream()
                 .filter(sale ->
                         id.equals(importOfSale.get(sale.id())) && sale.voided().equals(voided))
@@ -137,12 +140,12 @@ public final class InMemoryState implements SalesState {
     }
 
     @Override
-    public Optional<Batch> batch(String id) {
+    public Optional<Batch> findBatch(String id) {
         return Optional.ofNullable(batches.get(id));
     }
 
     @Override
-    public Optional<LoginFailures> failures(Cpf cpf) {
+    public Optional<LoginFailures> findLoginFailures(Cpf cpf) {
         return Optional.ofNullable(failures.get(cpf));
     }
 
@@ -183,7 +186,7 @@ public final class InMemoryState implements SalesState {
     }
 
     @Override
-    public void audit(Audit line) {
+    public void appendAudit(Audit line) {
         audit.add(line);
     }
 }

@@ -10,7 +10,7 @@ public final class InputValidation {
     /** The maximum length of the name of a person, chain or store, in characters. */
     public static final int MAX_NAME = 100;
 
-    /** The maximum length of the reason of a void, in characters. */
+    /** The maximum length of the reason for voiding a sale or import, in characters. */
     public static final int MAX_REASON = 200;
 
     /** The maximum length of the product of a sale, in characters. */
@@ -33,22 +33,22 @@ public final class InputValidation {
     private InputValidation() {}
 
     /** Checks a name: 1 to {@link #MAX_NAME} characters after stripping, no control characters. */
-    public static String name(String field, String text) {
+    public static String checkName(String field, String text) {
         return checkText(field, text, MAX_NAME);
     }
 
     /** Checks a reason: 1 to {@link #MAX_REASON} characters after stripping, no control characters. */
-    public static String reason(String text) {
+    public static String checkReason(String text) {
         return checkText("reason", text, MAX_REASON);
     }
 
     /** Checks an optional text: up to {@code max} characters after stripping, no control characters. */
-    public static String optional(String field, String text, int max) {
+    public static String checkOptional(String field, String text, int max) {
         return text.isBlank() ? "" : checkText(field, text, max);
     }
 
     /** Checks an id: 1 to {@link #MAX_ID} ASCII letters, digits, dots, hyphens and underscores. */
-    public static String id(String field, String text) {
+    public static String checkId(String field, String text) {
         if (!ID.matcher(text).matches()) {
             throw new InvalidInput(
                     field,
@@ -58,8 +58,11 @@ public final class InputValidation {
         return text;
     }
 
-    /** Parses a company number: twelve letters or digits and two digits, with or without the usual punctuation. */
-    public static String cnpj(String text) {
+    /**
+     * Parses a CNPJ, the Brazilian company number: twelve letters or digits and two digits, with or without the usual
+     * punctuation.
+     */
+    public static String parseCnpj(String text) {
         String plain = text.replaceAll("[\\s./-]", "").toUpperCase(Locale.ROOT);
         if (!plain.matches("[0-9A-Z]{12}[0-9]{2}")) {
             throw new InvalidInput("cnpj", "a CNPJ must have 14 letters or digits, of which the last two are digits");
@@ -67,8 +70,8 @@ public final class InputValidation {
         return plain;
     }
 
-    /** Parses an existing ISO date from {@link #FIRST_DATE} to {@link #LAST_DATE}. */
-    public static LocalDate date(String field, String text) {
+    /** Parses an ISO date, which must exist and lie in the range from {@link #FIRST_DATE} to {@link #LAST_DATE}. */
+    public static LocalDate parseDate(String field, String text) {
         LocalDate date;
         try {
             date = LocalDate.parse(text);
@@ -82,7 +85,7 @@ public final class InputValidation {
     }
 
     /** Checks a year of birth: 1900 to the year of {@code today}. */
-    public static int birthYear(long year, LocalDate today) {
+    public static int checkBirthYear(long year, LocalDate today) {
         if (year < FIRST_DATE.getYear() || year > today.getYear()) {
             throw new InvalidInput(
                     "birthYear",
@@ -105,12 +108,15 @@ public final class InputValidation {
         return stripped;
     }
 
-    /** Returns the line and paragraph separators, which many programs treat as line breaks. */
+    /** Returns whether this is the Unicode line or paragraph separator, which many programs treat as a line break. */
     private static boolean isLineSeparator(int c) {
         return c == 0x2028 || c == 0x2029;
     }
 
-    /** Characters that change the text direction of everything after them, in any list. */
+    /**
+     * Returns whether this character changes the direction of all following text, which would garble any list that
+     * shows it.
+     */
     private static boolean isDirectionControl(int c) {
         return (c >= 0x202A && c <= 0x202E) || (c >= 0x2066 && c <= 0x2069);
     }

@@ -10,14 +10,14 @@ public enum Role {
     MANAGER;
 
     /** Returns the role's name in HTTP requests and responses: {@code seller} or {@code manager}. */
-    public String word() {
+    public String code() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** Parses {@code seller} or {@code manager}. */
     public static Role parse(String word) {
         for (Role role : values()) {
-            if (role.word().equals(word)) {
+            if (role.code().equals(word)) {
                 return role;
             }
         }

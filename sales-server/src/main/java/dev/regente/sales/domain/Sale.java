@@ -6,10 +6,10 @@ import java.util.Optional;
 /**
  * A recorded sale. It is never deleted; voiding marks it, and totals exclude it.
  *
- * @param id chosen by the client, to detect repeats
+ * @param id the id, which the client chooses so that retries can be detected
  * @param dateGiven whether the client sent the date; otherwise it is the coordinator's date
  * @param product a short description; may be empty
- * @param note may be empty
+ * @param note a free-text remark; may be empty
  * @param voided who voided it, why and when; empty for a valid sale
  * @param details return, payment and customer information, which most sales lack
  */
@@ -25,7 +25,7 @@ public record Sale(
         Optional<Voiding> voided,
         Details details) {
 
-    /** A valid sale without the optional fields. */
+    /** Creates a valid sale without the optional fields. */
     public Sale(String id, Cpf seller, String store, Cents amount, LocalDate date, boolean dateGiven) {
         this(id, seller, store, amount, date, dateGiven, "", "", Optional.empty(), Details.NOTHING);
     }
@@ -56,17 +56,17 @@ public record Sale(
     /**
      * Who voided a sale or an import, why and when.
      *
-     * @param atMillis wall-clock time of the coordinator that accepted it, in milliseconds since 1970
+     * @param atMillis the coordinator's wall-clock time when it accepted the request, in milliseconds since 1970
      */
     public record Voiding(Cpf by, String reason, long atMillis) {}
 
-    /** Returns the same sale, voided. */
-    public Sale voidedBy(Voiding by) {
+    /** Returns a copy of this sale that is marked as voided. */
+    public Sale withVoiding(Voiding by) {
         return new Sale(id, seller, store, amount, date, dateGiven, product, note, Optional.of(by), details);
     }
 
-    /** Returns the same sale, valid again. */
-    public Sale notVoided() {
+    /** Returns a copy of this sale that is not marked as voided. */
+    public Sale withoutVoiding() {
         return new Sale(id, seller, store, amount, date, dateGiven, product, note, Optional.empty(), details);
     }
 }

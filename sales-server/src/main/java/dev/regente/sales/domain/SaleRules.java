@@ -15,31 +15,36 @@ record SaleRules(SalesState state) {
 
     Decision record(Command.RecordSale command) {
         Sale sale = command.sale();
-        Optional<Declined> refusal = checkOpen(sale.seller())
+        Optional<Declined> refusal = checkAccountOpen(sale.seller())
                 .or(() -> checkSale(sale, command.today()))
                 .or(() -> checkReturn(sale));
         if (refusal.isEmpty() && state.addIfAbsent(sale)) {
             return new Decision.SaleRecorded(sale, false);
         }
         // A retry gets the original decision, even if the sale would be declined today.
-        Optional<Sale> first = state.sale(sale.id());
+        Optional<Sale> first = state.findSale(sale.id());
         if (first.isPresent()) {
-            return sameContent(first.get(), sale) ? new Decision.SaleRecorded(first.get(), true) : otherContent(sale);
+            return hasSameContent(first.get(), sale)
+                    ? new Decision.SaleRecorded(first.get(), true)
+                    : declineConflictingId(sale);
         }
         return refusal.orElseThrow();
     }
 
-    /** Checks a return against its sale. Batches skip this: they may come from another system, with unknown sales. */
+    /**
+     * Checks a return against its sale. Batches skip this check, because they may come from another system and refer to
+     * sales that are unknown here.
+     */
     private Optional<Declined> checkReturn(Sale sale) {
         String original = sale.details().original();
         if (original.isEmpty()) {
             return Optional.empty();
         }
-        Optional<Sale> sold = state.sale(original);
+        Optional<Sale> sold = state.findSale(original);
         if (sold.isEmpty()) {
             return Optional.of(new Declined(Reason.UNKNOWN_SALE, "there is no sale " + original));
         }
-        long left = sold.get().voided().isPresent() ? 0 : sold.get().cents() - state.returned(original);
+        long left = sold.get().voided().isPresent() ? 0 : sold.get().cents() - state.sumReturns(original);
         if (sale.amount().value() <= left) {
             return Optional.empty();
         }
@@ -57,11 +62,11 @@ record SaleRules(SalesState state) {
      * Declines a request that was still in flight when the user's account was closed. Managers may still import that
      * user's sales.
      */
-    private Optional<Declined> checkOpen(Cpf user) {
-        return state.user(user).filter(User::isClosed).map(closed -> accountClosed());
+    private Optional<Declined> checkAccountOpen(Cpf user) {
+        return state.findUser(user).filter(User::isClosed).map(closed -> declineClosedAccount());
     }
 
-    static Declined accountClosed() {
+    static Declined declineClosedAccount() {
         return new Declined(Reason.ACCOUNT_CLOSED, "the account is closed; a manager can open it again");
     }
 
@@ -69,7 +74,7 @@ record SaleRules(SalesState state) {
      * Returns whether a retry describes the same sale. If the client sent no date, dates are ignored, because the day
      * may have changed.
      */
-    private static boolean sameContent(Sale first, Sale repeat) {
+    private static boolean hasSameContent(Sale first, Sale repeat) {
         boolean sameDate = repeat.dateGiven() ? repeat.date().equals(first.date()) : !first.dateGiven();
         return sameDate
                 && first.seller().equals(repeat.seller())
@@ -84,7 +89,7 @@ record SaleRules(SalesState state) {
         if (!state.isManager(command.by().by())) {
             return new Declined(Reason.NOT_A_MANAGER, "only a manager may void a sale");
         }
-        Optional<Sale> sale = state.sale(command.sale());
+        Optional<Sale> sale = state.findSale(command.sale());
         if (sale.isEmpty()) {
             return new Declined(Reason.UNKNOWN_SALE, "there is no sale " + command.sale());
         }
@@ -96,17 +101,17 @@ record SaleRules(SalesState state) {
                     ? new Decision.SaleVoided(sale.get(), true)
                     : new Declined(Reason.ALREADY_VOID, "sale " + command.sale() + " was already voided");
         }
-        if (state.returned(command.sale()) > 0) {
+        if (state.sumReturns(command.sale()) > 0) {
             return new Declined(Reason.HAS_RETURNS, "this sale has returns; void those returns first");
         }
-        Sale voided = sale.get().voidedBy(command.by());
+        Sale voided = sale.get().withVoiding(command.by());
         state.markVoid(voided);
-        state.audit(new SalesState.Audit(index, "void-sale", command.sale(), command.by()));
+        state.appendAudit(new SalesState.Audit(index, "void-sale", command.sale(), command.by()));
         return new Decision.SaleVoided(voided, false);
     }
 
     Decision recordBatch(long index, Command.RecordBatch command) {
-        Optional<SalesState.Batch> first = state.batch(command.id());
+        Optional<SalesState.Batch> first = state.findBatch(command.id());
         if (first.isPresent()) {
             SalesState.Batch batch = first.get();
             return batch.contentHash().equals(command.contentHash())
@@ -115,11 +120,11 @@ record SaleRules(SalesState state) {
                             Reason.OTHER_CONTENT,
                             "batch " + command.id() + " was already recorded with other content; use a new id");
         }
-        Optional<Role> role = role(command.by());
+        Optional<Role> role = findRole(command.by());
         if (role.isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "the sender of the batch has no account");
         }
-        Optional<Declined> closed = checkOpen(command.by());
+        Optional<Declined> closed = checkAccountOpen(command.by());
         if (closed.isPresent()) {
             return closed.get();
         }
@@ -132,10 +137,12 @@ record SaleRules(SalesState state) {
         for (int place = 0; place < command.sales().size() && faults.size() < MAX_FAULTS; place++) {
             Sale sale = command.sales().get(place);
             Optional<Sale> existing =
-                    Optional.ofNullable(newById.get(sale.id())).or(() -> state.sale(sale.id()));
+                    Optional.ofNullable(newById.get(sale.id())).or(() -> state.findSale(sale.id()));
             Optional<Declined> refusal;
             if (existing.isPresent()) {
-                refusal = sameContent(existing.get(), sale) ? Optional.empty() : Optional.of(otherContent(sale));
+                refusal = hasSameContent(existing.get(), sale)
+                        ? Optional.empty()
+                        : Optional.of(declineConflictingId(sale));
             } else if (role.get() != Role.MANAGER && !sale.seller().equals(command.by())) {
                 refusal = Optional.of(
                         new Declined(Reason.NOT_A_MANAGER, "only a manager may record sales for other sellers"));
@@ -156,7 +163,10 @@ record SaleRules(SalesState state) {
         return finishBatch(index, command, newSales);
     }
 
-    /** Returns the fast path for nearly every import: adds all sales at once if all are new and valid. */
+    /**
+     * Adds all sales at once if all are new and valid, and returns whether it did. Nearly every import takes this fast
+     * path.
+     */
     private boolean addAllIfNew(Command.RecordBatch command, Role role) {
         for (Sale sale : command.sales()) {
             boolean allowed = role == Role.MANAGER || sale.seller().equals(command.by());
@@ -170,21 +180,21 @@ record SaleRules(SalesState state) {
     private Decision finishBatch(long index, Command.RecordBatch command, List<Sale> newSales) {
         int repeated = command.sales().size() - newSales.size();
         state.add(new SalesState.Batch(command.id(), command.contentHash(), newSales.size(), repeated));
-        command.source().ifPresent(source -> SalesImports.add(state, command, source, newSales));
-        state.audit(new SalesState.Audit(
+        command.source().ifPresent(source -> SalesImports.addSales(state, command, source, newSales));
+        state.appendAudit(new SalesState.Audit(
                 index, "import-batch", command.id(), command.by().digits(), "", command.atMillis()));
         return new Decision.BatchRecorded(command.id(), newSales.size(), repeated, false);
     }
 
     private Optional<Declined> checkSale(Sale sale, LocalDate today) {
-        Optional<Role> role = role(sale.seller());
+        Optional<Role> role = findRole(sale.seller());
         if (role.isEmpty()) {
             return Optional.of(new Declined(Reason.UNKNOWN_USER, "the seller has no account"));
         }
         if (role.get() != Role.SELLER) {
             return Optional.of(new Declined(Reason.NOT_A_SELLER, "only a seller may record sales"));
         }
-        if (state.store(sale.store()).isEmpty()) {
+        if (state.findStore(sale.store()).isEmpty()) {
             return Optional.of(new Declined(Reason.UNKNOWN_STORE, "there is no store " + sale.store()));
         }
         if (sale.date().isAfter(today)) {
@@ -194,11 +204,11 @@ record SaleRules(SalesState state) {
         return Optional.empty();
     }
 
-    private Optional<Role> role(Cpf cpf) {
-        return state.user(cpf).map(User::role);
+    private Optional<Role> findRole(Cpf cpf) {
+        return state.findUser(cpf).map(User::role);
     }
 
-    private static Declined otherContent(Sale sale) {
+    private static Declined declineConflictingId(Sale sale) {
         return new Declined(
                 Reason.OTHER_CONTENT,
                 "sale " + sale.id() + " was already recorded with other content; use a new id for a new sale");

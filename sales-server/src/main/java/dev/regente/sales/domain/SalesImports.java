@@ -14,8 +14,8 @@ public record SalesImports(SalesState state) {
     public static final int STEP = 2000;
 
     /** Records that these sales belong to an import. */
-    static void add(SalesState state, Command.RecordBatch batch, Command.Source source, List<Sale> sales) {
-        if (state.imported(source.id()).isEmpty()) {
+    static void addSales(SalesState state, Command.RecordBatch batch, Command.Source source, List<Sale> sales) {
+        if (state.findImport(source.id()).isEmpty()) {
             state.put(
                     new SalesState.Import(source.id(), source.file(), batch.by(), batch.atMillis(), Optional.empty()));
         }
@@ -28,49 +28,50 @@ public record SalesImports(SalesState state) {
     }
 
     Decision voidNext(long index, Command.VoidImport command) {
-        Optional<Declined> refusal = checkChange(command.source(), command.by());
+        Optional<Declined> refusal = checkMayChange(command.source(), command.by());
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        SalesState.Import imported = state.imported(command.source()).orElseThrow();
-        Sale.Voiding by = imported.voided().orElse(command.by()); // the first step's user, reason and time apply to all
+        SalesState.Import imported = state.findImport(command.source()).orElseThrow();
+        // All sales are voided with the user, reason and time of the first command for this import.
+        Sale.Voiding by = imported.voided().orElse(command.by());
         if (imported.voided().isEmpty()) {
             state.put(new SalesState.Import(
                     imported.id(), imported.file(), imported.by(), imported.atMillis(), Optional.of(by)));
-            state.audit(new SalesState.Audit(index, "void-import", imported.id(), by));
+            state.appendAudit(new SalesState.Audit(index, "void-import", imported.id(), by));
         }
-        List<Sale> next = state.ofImport(imported.id(), Optional.empty(), STEP + 1);
+        List<Sale> next = state.listImportSales(imported.id(), Optional.empty(), STEP + 1);
         List<Sale> changed = next.subList(0, Math.min(STEP, next.size()));
-        changed.forEach(sale -> state.markVoid(sale.voidedBy(by)));
+        changed.forEach(sale -> state.markVoid(sale.withVoiding(by)));
         return new Decision.ImportChanged(imported.id(), changed.size(), next.size() > STEP);
     }
 
     Decision restoreNext(long index, Command.RestoreImport command) {
-        Optional<Declined> refusal = checkChange(command.source(), command.by());
+        Optional<Declined> refusal = checkMayChange(command.source(), command.by());
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        SalesState.Import imported = state.imported(command.source()).orElseThrow();
+        SalesState.Import imported = state.findImport(command.source()).orElseThrow();
         if (imported.voided().isEmpty()) {
             return new Decision.ImportChanged(imported.id(), 0, false);
         }
-        List<Sale> next = state.ofImport(imported.id(), imported.voided(), STEP + 1);
+        List<Sale> next = state.listImportSales(imported.id(), imported.voided(), STEP + 1);
         List<Sale> changed = next.subList(0, Math.min(STEP, next.size()));
         changed.forEach(state::markValid);
         boolean more = next.size() > STEP;
         if (!more) {
             state.put(new SalesState.Import(
                     imported.id(), imported.file(), imported.by(), imported.atMillis(), Optional.empty()));
-            state.audit(new SalesState.Audit(index, "restore-import", imported.id(), command.by()));
+            state.appendAudit(new SalesState.Audit(index, "restore-import", imported.id(), command.by()));
         }
         return new Decision.ImportChanged(imported.id(), changed.size(), more);
     }
 
-    private Optional<Declined> checkChange(String id, Sale.Voiding by) {
+    private Optional<Declined> checkMayChange(String id, Sale.Voiding by) {
         if (!state.isManager(by.by())) {
             return Optional.of(new Declined(Reason.NOT_A_MANAGER, "only a manager may void or restore an import"));
         }
-        return state.imported(id).isPresent()
+        return state.findImport(id).isPresent()
                 ? Optional.empty()
                 : Optional.of(new Declined(Reason.UNKNOWN_IMPORT, "there is no import " + id));
     }

@@ -5,12 +5,12 @@ import dev.regente.sales.domain.Decision.Reason;
 import java.util.Optional;
 
 /**
- * The state machine that decides commands in the order of the log. Deterministic: equal states and equal commands give
- * equal decisions and equal new states, on every node and at every replay. Not thread-safe; throws no exceptions of its
- * own.
+ * The state machine that applies commands in the order of the log, and returns a {@link Decision} for each. It is
+ * deterministic: equal states and equal commands give equal decisions and equal new states, on every node and at every
+ * replay. It is not thread-safe, and throws no exceptions of its own.
  *
- * <p>Repeating a command for a sale, chain, store or void with the same content returns the original decision. The id
- * of a declined sale can be used again.
+ * <p>If a command that records or voids a sale, or adds a chain or store, is repeated with the same content, the
+ * machine returns the original decision. The id of a declined sale can be used again.
  */
 public final class SalesMachine {
     /** The maximum number of sessions per user. A further login ends the session that would expire first. */
@@ -22,7 +22,7 @@ public final class SalesMachine {
     /** How long an account stays locked, in milliseconds. */
     public static final long LOCK_MILLIS = 5 * 60_000L;
 
-    /** How long a wrong password counts, in milliseconds. */
+    /** How long a wrong password counts towards locking the account, in milliseconds. */
     public static final long FAILURES_COUNT_MILLIS = 15 * 60_000L;
 
     private final SalesState state;
@@ -37,7 +37,7 @@ public final class SalesMachine {
     }
 
     /**
-     * Decides one command.
+     * Applies one command to the state, and returns the result.
      *
      * @param index the index of its log entry, for the audit trail
      */
@@ -72,22 +72,22 @@ public final class SalesMachine {
         } else if (command instanceof Command.AddStore add) {
             return addStore(index, add);
         } else {
-            return seed(index, (Command.Seed) command);
+            return loadSampleData(index, (Command.Seed) command);
         }
     }
 
     private Decision register(long index, Command.RegisterUser command) {
         User user = command.user();
         if (user.role() == Role.MANAGER && command.by().filter(state::isManager).isEmpty()) {
-            return notAManager("create a manager's account");
+            return declineNonManager("create a manager's account");
         }
-        if (state.user(user.cpf()).isPresent()) {
+        if (state.findUser(user.cpf()).isPresent()) {
             return new Declined(Reason.CPF_TAKEN, "this CPF already has an account");
         }
         state.put(user);
         String by = command.by().map(Cpf::digits).orElse("");
-        state.audit(new SalesState.Audit(
-                index, "register-user", user.cpf().digits(), by, user.role().word(), command.atMillis()));
+        state.appendAudit(new SalesState.Audit(
+                index, "register-user", user.cpf().digits(), by, user.role().code(), command.atMillis()));
         return new Decision.UserRegistered(user);
     }
 
@@ -96,11 +96,11 @@ public final class SalesMachine {
             return new Declined(
                     Reason.MANAGER_EXISTS, "a manager already exists; log in as that manager to create others");
         }
-        if (state.user(command.user().cpf()).isPresent()) {
+        if (state.findUser(command.user().cpf()).isPresent()) {
             return new Declined(Reason.CPF_TAKEN, "this CPF already has an account");
         }
         state.put(command.user());
-        state.audit(new SalesState.Audit(
+        state.appendAudit(new SalesState.Audit(
                 index, "first-manager", command.user().cpf().digits(), "", "", command.atMillis()));
         return new Decision.UserRegistered(command.user());
     }
@@ -108,17 +108,17 @@ public final class SalesMachine {
     private Decision openSession(Command.OpenSession command) {
         Session session = command.session();
         state.dropSessionsExpiredAt(command.atMillis());
-        Optional<User> user = state.user(session.cpf());
+        Optional<User> user = state.findUser(session.cpf());
         if (user.isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
         }
         if (user.get().isClosed()) {
-            return SaleRules.accountClosed();
+            return SaleRules.declineClosedAccount();
         }
         if (session.expiresMillis() <= command.atMillis()) {
             return new Declined(Reason.EXPIRED, "the session would expire before it starts; check the servers' clocks");
         }
-        long lockedUntil = state.failures(session.cpf())
+        long lockedUntil = state.findLoginFailures(session.cpf())
                 .map(SalesState.LoginFailures::lockedUntilMillis)
                 .orElse(0L);
         if (lockedUntil > command.atMillis()) {
@@ -132,11 +132,11 @@ public final class SalesMachine {
 
     private Decision recordFailedLogin(long index, Command.NoteFailedLogin command) {
         Cpf cpf = command.cpf();
-        if (state.user(cpf).isEmpty()) {
+        if (state.findUser(cpf).isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
         }
         long at = command.atMillis();
-        Optional<SalesState.LoginFailures> earlier = state.failures(cpf);
+        Optional<SalesState.LoginFailures> earlier = state.findLoginFailures(cpf);
         long lockedUntil =
                 earlier.map(SalesState.LoginFailures::lockedUntilMillis).orElse(0L);
         if (lockedUntil > at) {
@@ -151,38 +151,38 @@ public final class SalesMachine {
                 new SalesState.LoginFailures(cpf, locks ? 0 : count, at, locks ? at + LOCK_MILLIS : 0);
         state.put(now);
         if (locks) {
-            state.audit(new SalesState.Audit(index, "lock-account", cpf.digits(), "", "", at));
+            state.appendAudit(new SalesState.Audit(index, "lock-account", cpf.digits(), "", "", at));
         }
         return new Decision.LoginNoted(now.lockedUntilMillis());
     }
 
     private Decision changePassword(long index, Command.ChangePassword command) {
-        Optional<User> user = state.user(command.cpf());
+        Optional<User> user = state.findUser(command.cpf());
         if (user.isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
         }
         boolean own = command.by().equals(command.cpf());
         if (own && user.get().isClosed()) {
-            return SaleRules.accountClosed();
+            return SaleRules.declineClosedAccount();
         }
         if (!own && !state.isManager(command.by())) {
-            return notAManager("change another user's password");
+            return declineNonManager("change another user's password");
         }
         state.put(user.get().withPassword(command.passwordHash()));
         state.clearFailures(command.cpf());
         state.closeSessions(command.cpf(), command.keep());
-        state.audit(new SalesState.Audit(
+        state.appendAudit(new SalesState.Audit(
                 index, "change-password", command.cpf().digits(), command.by().digits(), "", command.atMillis()));
         return new Decision.PasswordChanged();
     }
 
     private Decision closeAccount(long index, Command.CloseAccount command) {
-        Optional<User> user = state.user(command.cpf());
+        Optional<User> user = state.findUser(command.cpf());
         if (user.isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
         }
         if (command.by().isPresent() && !state.isManager(command.by().get())) {
-            return notAManager("close an account");
+            return declineNonManager("close an account");
         }
         if (command.by().equals(Optional.of(command.cpf()))) {
             return new Declined(Reason.OWN_ACCOUNT, "you cannot close your own account; ask another manager");
@@ -195,33 +195,34 @@ public final class SalesMachine {
         state.clearFailures(command.cpf());
         state.closeSessions(command.cpf(), Optional.empty());
         String by = command.by().map(Cpf::digits).orElse("");
-        state.audit(new SalesState.Audit(index, "close-account", command.cpf().digits(), by, "", command.atMillis()));
+        state.appendAudit(
+                new SalesState.Audit(index, "close-account", command.cpf().digits(), by, "", command.atMillis()));
         return new Decision.AccountClosed(closed);
     }
 
     private Decision addChain(long index, Command.AddChain command) {
         if (!state.isManager(command.by())) {
-            return notAManager("add a chain");
+            return declineNonManager("add a chain");
         }
         Chain chain = command.chain();
-        Optional<Chain> first = state.chain(chain.id());
+        Optional<Chain> first = state.findChain(chain.id());
         if (first.isPresent()) {
             return first.get().equals(chain)
                     ? new Decision.ChainAdded(chain, true)
                     : new Declined(Reason.OTHER_CONTENT, "chain " + chain.id() + " already exists with another name");
         }
         state.put(chain);
-        state.audit(new SalesState.Audit(
+        state.appendAudit(new SalesState.Audit(
                 index, "add-chain", chain.id(), command.by().digits(), "", command.atMillis()));
         return new Decision.ChainAdded(chain, false);
     }
 
     private Decision addStore(long index, Command.AddStore command) {
         if (!state.isManager(command.by())) {
-            return notAManager("add a store");
+            return declineNonManager("add a store");
         }
         Store store = command.store();
-        Optional<Store> first = state.store(store.id());
+        Optional<Store> first = state.findStore(store.id());
         if (first.isPresent()) {
             return first.get().equals(store)
                     ? new Decision.StoreAdded(store, true)
@@ -229,33 +230,33 @@ public final class SalesMachine {
                             Reason.OTHER_CONTENT,
                             "store " + store.id() + " already exists with a different name, CNPJ or chain");
         }
-        if (state.chain(store.chain()).isEmpty()) {
+        if (state.findChain(store.chain()).isEmpty()) {
             return new Declined(Reason.UNKNOWN_CHAIN, "there is no chain " + store.chain());
         }
         state.put(store);
-        state.audit(new SalesState.Audit(
+        state.appendAudit(new SalesState.Audit(
                 index, "add-store", store.id(), command.by().digits(), "", command.atMillis()));
         return new Decision.StoreAdded(store, false);
     }
 
-    private Decision seed(long index, Command.Seed seed) {
+    private Decision loadSampleData(long index, Command.Seed seed) {
         if (!state.isEmpty()) {
             return new Declined(Reason.NOT_EMPTY, "sample data is only loaded into an empty system");
         }
         for (User user : seed.users()) {
             // The operator may have created a manager with this CPF, whose account stays as it is.
-            if (state.user(user.cpf()).isEmpty()) {
+            if (state.findUser(user.cpf()).isEmpty()) {
                 state.put(user);
             }
         }
         seed.chains().forEach(state::put);
         seed.stores().forEach(state::put);
         seed.sales().forEach(state::add);
-        state.audit(new SalesState.Audit(index, "seed", "", "", "", 0));
+        state.appendAudit(new SalesState.Audit(index, "seed", "", "", "", 0));
         return new Decision.Seeded(seed.sales().size());
     }
 
-    private static Declined notAManager(String what) {
+    private static Declined declineNonManager(String what) {
         return new Declined(Reason.NOT_A_MANAGER, "only a manager may " + what);
     }
 }

@@ -9,26 +9,26 @@ import java.util.Optional;
  * {@code put} replaces an object with the same key.
  */
 public interface SalesState {
-    Optional<User> user(Cpf cpf);
+    Optional<User> findUser(Cpf cpf);
 
-    Optional<Chain> chain(String id);
+    Optional<Chain> findChain(String id);
 
-    Optional<Store> store(String id);
+    Optional<Store> findStore(String id);
 
     /** Returns the sale with this id, void or not. */
-    Optional<Sale> sale(String id);
+    Optional<Sale> findSale(String id);
 
-    Optional<Batch> batch(String id);
+    Optional<Batch> findBatch(String id);
 
-    /** Returns the recent wrong passwords for this account. */
-    Optional<LoginFailures> failures(Cpf cpf);
+    /** Returns the recent failed logins to this account. */
+    Optional<LoginFailures> findLoginFailures(Cpf cpf);
 
     /** Returns whether there is a manager whose account is open. */
     boolean hasManager();
 
-    /** Returns whether this is the account of a manager, and open. */
+    /** Returns whether this CPF belongs to a manager whose account is open. */
     default boolean isManager(Cpf cpf) {
-        return user(cpf)
+        return findUser(cpf)
                 .filter(user -> user.role() == Role.MANAGER && !user.isClosed())
                 .isPresent();
     }
@@ -47,9 +47,9 @@ public interface SalesState {
     /** Adds a sale with a new id. */
     void add(Sale sale);
 
-    /** Adds a sale if its id is new; returns whether it was. */
+    /** Adds a sale if its id is new, and returns whether the sale was added. */
     default boolean addIfAbsent(Sale sale) {
-        if (sale(sale.id()).isPresent()) {
+        if (findSale(sale.id()).isPresent()) {
             return false;
         }
         add(sale);
@@ -59,7 +59,7 @@ public interface SalesState {
     /** Adds all sales if their ids are new and distinct, otherwise none; returns whether it added them. */
     default boolean addAllIfAbsent(List<Sale> sales) {
         boolean free = sales.stream().map(Sale::id).distinct().count() == sales.size()
-                && sales.stream().noneMatch(sale -> sale(sale.id()).isPresent());
+                && sales.stream().noneMatch(sale -> findSale(sale.id()).isPresent());
         if (free) {
             sales.forEach(this::add);
         }
@@ -73,9 +73,9 @@ public interface SalesState {
     void markValid(Sale sale);
 
     /** Returns the sum of the valid returns of this sale, in cents. */
-    long returned(String sale);
+    long sumReturns(String sale);
 
-    Optional<Import> imported(String id);
+    Optional<Import> findImport(String id);
 
     void put(Import changed);
 
@@ -93,14 +93,14 @@ public interface SalesState {
      * @param voided the voiding to match; empty for valid sales
      * @param limit the maximum number of sales
      */
-    List<Sale> ofImport(String id, Optional<Sale.Voiding> voided, int limit);
+    List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit);
 
     /** Adds a batch with a new id. */
     void add(Batch batch);
 
     void put(LoginFailures failures);
 
-    /** Removes the wrong passwords of this account. */
+    /** Resets the count of failed logins to this account, and unlocks it. */
     void clearFailures(Cpf cpf);
 
     void closeSession(Value.Bytes tokenHash);
@@ -111,11 +111,11 @@ public interface SalesState {
     /** Removes the sessions of this user that expire first, until at most {@code keep} are left. */
     void keepNewestSessions(Cpf cpf, int keep);
 
-    /** Removes the sessions of this user, except one. */
+    /** Removes the sessions of this user, except the session whose token hash is {@code keep}. */
     void closeSessions(Cpf cpf, Optional<Value.Bytes> keep);
 
     /** Appends a line to the audit trail, which is never changed. */
-    void audit(Audit line);
+    void appendAudit(Audit line);
 
     /**
      * A line of the audit trail.
@@ -154,10 +154,10 @@ public interface SalesState {
     record Batch(String id, Value.Bytes contentHash, int recorded, int repeated) {}
 
     /**
-     * The recent wrong passwords for an account.
+     * The recent failed logins to an account.
      *
-     * @param count since the last success, lock or long pause
-     * @param lastMillis wall-clock time of the last one, in milliseconds since 1970
+     * @param count the number of failed logins since the last successful login, lock or long pause
+     * @param lastMillis wall-clock time of the last failed login, in milliseconds since 1970
      * @param lockedUntilMillis the end of the lock; 0 if the account is not locked
      */
     record LoginFailures(Cpf cpf, int count, long lastMillis, long lockedUntilMillis) {}

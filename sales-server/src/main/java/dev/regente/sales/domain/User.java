@@ -21,6 +21,6 @@ public record User(Cpf cpf, String name, int birthYear, Role role, String passwo
 
     @Override
     public String toString() {
-        return role.word() + " " + cpf;
+        return role.code() + " " + cpf;
     }
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs non-blocking tasks on a thread pool, and wakes one thread forevery eight tasks. Sales are acknowledged in
+ * Runs non-blocking tasks on a thread pool, and wakes one thread for every eight tasks. Sales are acknowledged in
  * groups, and waking a thread for each response would cost as much as the response. Thread-safe.
  */
 final class BatchingExecutor implements Executor {
@@ -24,10 +24,10 @@ final class BatchingExecutor implements Executor {
         this.pool = pool;
     }
 
-    /** Runs a task soon; on the calling thread if the pool rejects it. */
+    /** Queues a task. If the pool rejects the work, the queued tasks run on the calling thread. */
     @Override
     public void execute(Runnable task) {
-        // Add the task before counting it. A running thread polls again after each task, and so finds this one.
+        // Add the task before counting it. A running thread polls again after each task, and so finds the new task.
         waiting.add(task);
         if (unfinished.getAndIncrement() % TASKS_PER_THREAD == 0) {
             try {

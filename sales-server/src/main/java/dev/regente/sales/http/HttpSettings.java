@@ -10,7 +10,7 @@ import javax.net.ssl.SSLContext;
 /**
  * The settings of a node's HTTP server.
  *
- * @param port 0 lets the system choose
+ * @param port the port to listen on, or 0 to let the operating system choose one
  * @param publicHost the host by which clients and other nodes reach this node; the certificate must name it
  * @param tls the certificate files; empty for plain HTTP
  * @param proxyTrust the trusted authorities for TLS proxies in front of other nodes; empty to use the JVM's defaults

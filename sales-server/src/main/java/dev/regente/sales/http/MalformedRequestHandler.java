@@ -9,7 +9,10 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.server.handler.ErrorHandler;
 import org.eclipse.jetty.util.Callback;
 
-/** Answers with problem details if Jetty cannot parse a request: a malformed request line, too long headers. */
+/**
+ * Sends an error response in the API's JSON format ({@link Problem}) if Jetty cannot parse a request, for example
+ * because the request line is malformed or the headers are too long.
+ */
 final class MalformedRequestHandler extends ErrorHandler {
     @Override
     public boolean handle(Request request, Response response, Callback callback) {
@@ -19,7 +22,7 @@ final class MalformedRequestHandler extends ErrorHandler {
                 : Problem.unknownOutcome(status, "internal", "internal server error");
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.TYPE);
-        response.write(true, ByteBuffer.wrap(Json.bytes(problem.json())), callback);
+        response.write(true, ByteBuffer.wrap(Json.toBytes(problem.toJson())), callback);
         return true;
     }
 }

@@ -28,9 +28,9 @@ import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 /**
- * Handles every request: applies the filter, reads the body, then runs the route. Quick routes run on the thread that
- * reads requests, so that health checks and sales never queue; all others run on {@code workers}. Errors become problem
- * details.
+ * Handles every request: applies the filter, reads the body, then runs the route. Routes that never block ("quick"
+ * routes) run on the thread that reads requests, so that health checks and sales never queue; all others run on
+ * {@code workers}. Errors are sent to the client as a {@link Problem}.
  */
 final class RequestHandler extends Handler.Abstract.NonBlocking {
     private static final QueuedLog LOG = QueuedLog.of(RequestHandler.class);
@@ -45,12 +45,14 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     private final Metrics metrics;
     private final Predicate<Exchange> filter;
     private final AtomicInteger openRequests = new AtomicInteger();
-    private final ThreadLocal<Streak> streaks = ThreadLocal.withInitial(Streak::new);
+    private final ThreadLocal<ConsecutiveRequests> consecutiveRequests =
+            ThreadLocal.withInitial(ConsecutiveRequests::new);
 
     /**
      * Creates the handler.
      *
-     * @param filter sees each request before its body is read; returns false if it has already answered
+     * @param filter is called for each request before its body is read, and returns false if it has already sent a
+     *     response
      */
     RequestHandler(
             RouteTable routes,
@@ -69,13 +71,14 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     public boolean handle(Request request, Response response, Callback callback) {
         long startNanos = System.nanoTime();
         openRequests.incrementAndGet();
-        boolean giveTurn =
-                streaks.get().isLimitReached(request.getConnectionMetaData().getId());
+        boolean giveTurn = consecutiveRequests
+                .get()
+                .countAndCheckLimit(request.getConnectionMetaData().getId());
         String method = METHODS.contains(request.getMethod()) ? request.getMethod() : "other";
         RouteTable.Match match = routes.find(method, request.getHttpURI().getPath());
         RouteTable.Endpoint endpoint = match.endpoint();
         Exchange exchange = new Exchange(request, response, slowClients, match);
-        exchange.answered().whenComplete((all, failure) -> {
+        exchange.whenAnswered().whenComplete((all, failure) -> {
             metrics.recordRequest(method, match.pattern(), response.getStatus(), System.nanoTime() - startNanos);
             if (failure != null) {
                 callback.failed(failure);
@@ -84,7 +87,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 // response.
                 new BodyReader(request, 0, 0, new ByteArrayOutputStream(0), whole -> callback.succeeded()).run();
             } else if (giveTurn) {
-                // The executor reads the connection's next request after all tasks that already wait.
+                // Give other connections a turn: the executor reads this connection's next request only after all tasks
+                // that are already waiting.
                 request.getComponents().getExecutor().execute(callback::succeeded);
             } else {
                 callback.succeeded();
@@ -98,10 +102,10 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         try {
             if (filter.test(exchange)) {
                 if (endpoint.maxBytes() > Exchange.MAX_BODY_BYTES) {
-                    exchange.session();
+                    exchange.requireSession();
                 }
                 if (request.getLength() > endpoint.maxBytes()) {
-                    throw tooLarge(exchange, endpoint);
+                    throw rejectTooLarge(exchange, endpoint);
                 }
                 readBody(exchange, request, endpoint);
             }
@@ -112,12 +116,12 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     }
 
     /** Counts the requests that a thread has handled in a row for one connection. */
-    private static final class Streak {
+    private static final class ConsecutiveRequests {
         private String connection = "";
         private int length;
 
         /** Counts a request. Returns true if other connections should get a turn now. */
-        boolean isLimitReached(String current) {
+        boolean countAndCheckLimit(String current) {
             length = current.equals(connection) ? length + 1 : 1;
             connection = current;
             if (length < MAX_IN_A_ROW) {
@@ -128,7 +132,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    /** Blocks until no request is open, or until the time is over. */
+    /** Blocks until no request is open, but at most for {@code millis} milliseconds. */
     void awaitIdle(long millis) {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         synchronized (openRequests) {
@@ -146,8 +150,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     // ---- the body
 
     /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem tooLarge(Exchange exchange, RouteTable.Endpoint endpoint) {
-        exchange.header("Connection", "close");
+    private static Problem rejectTooLarge(Exchange exchange, RouteTable.Endpoint endpoint) {
+        exchange.setHeader("Connection", "close");
         return Problem.of(413, "too-large", "the request body may have at most " + endpoint.maxBytes() + " bytes");
     }
 
@@ -156,9 +160,9 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
         new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
                     if (bytes.size() > endpoint.maxBytes()) {
-                        sendProblem(exchange, tooLarge(exchange, endpoint));
+                        sendProblem(exchange, rejectTooLarge(exchange, endpoint));
                     } else if (whole) {
-                        exchange.body(bytes.toByteArray());
+                        exchange.setBody(bytes.toByteArray());
                         dispatch(exchange, endpoint);
                     } else {
                         sendProblem(
@@ -260,7 +264,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     }
 
     private void sendProblem(Exchange exchange, Throwable failure) {
-        Throwable cause = Problem.cause(failure);
+        Throwable cause = Problem.unwrapCause(failure);
         if (exchange.isResponseStarted()) {
             exchange.abort(cause);
             return;
@@ -268,12 +272,12 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         Problem problem = toProblem(exchange, cause);
         metrics.countProblem(problem.reason());
         if (problem.retryAfterSeconds() > 0) {
-            exchange.header("Retry-After", Integer.toString(problem.retryAfterSeconds()));
+            exchange.setHeader("Retry-After", Integer.toString(problem.retryAfterSeconds()));
         }
         if (problem.status() == 401) {
-            exchange.header("WWW-Authenticate", "Bearer");
+            exchange.setHeader("WWW-Authenticate", "Bearer");
         }
-        exchange.answer(problem.status(), Problem.TYPE, Json.bytes(problem.json()));
+        exchange.answer(problem.status(), Problem.TYPE, Json.toBytes(problem.toJson()));
     }
 
     private static Problem toProblem(Exchange exchange, Throwable cause) {

@@ -52,8 +52,9 @@ import org.eclipse.jetty.util.thread.ScheduledExecutorScheduler;
 import org.eclipse.jetty.util.thread.Scheduler;
 
 /**
- * The HTTP server of one node. All errors are problem details; no stack trace or error page of the framework reaches a
- * client. No thread waits for a client or for the log, so a few threads serve many clients.
+ * The HTTP server of one node. All errors are sent as problem details (RFC 9457); no stack trace or error page of the
+ * framework reaches a client. No thread waits for a client or for the replicated log, so a few threads serve many
+ * clients.
  */
 public final class SalesHttp implements AutoCloseable {
     private static final int MAX_THREADS = 12;
@@ -114,17 +115,17 @@ public final class SalesHttp implements AutoCloseable {
         Scheduler scheduler = new ScheduledExecutorScheduler("http-timeouts", true);
         server = new Server(threads, scheduler, null);
         BatchingExecutor shortTasks = new BatchingExecutor(threads);
-        connector = connector(settings, shortTasks);
+        connector = createConnector(settings, shortTasks);
         server.addConnector(connector);
         NetworkConnectionLimit limit = new NetworkConnectionLimit(MAX_CONNECTIONS, connector);
         limit.setEndPointIdleTimeout(IDLE_MILLIS_AT_LIMIT);
         server.addBean(limit);
         server.setErrorHandler(new MalformedRequestHandler());
-        // By default Jetty waits for idle clients.
+        // By default Jetty would wait for idle clients when it stops.
         server.setStopTimeout(0);
 
         Metrics metrics = new Metrics(services.log(), services.database(), health);
-        certificate.ifPresent(metrics::addExpiryOf);
+        certificate.ifPresent(metrics::registerExpiryGauge);
         ClientIdentifier clients = new ClientIdentifier(services.log(), settings.proxies());
         RateLimiter limiter = new RateLimiter(settings.limits(), clients, metrics);
         AccountLimits limits =
@@ -161,20 +162,20 @@ public final class SalesHttp implements AutoCloseable {
             }
             origins.check(exchange);
             limiter.count(exchange);
-            exchange.header("Cache-Control", "no-store").header("X-Content-Type-Options", "nosniff");
+            exchange.setHeader("Cache-Control", "no-store").setHeader("X-Content-Type-Options", "nosniff");
             return true;
         });
         server.setHandler(handler);
     }
 
-    private ServerConnector connector(HttpSettings settings, BatchingExecutor shortTasks) {
+    private ServerConnector createConnector(HttpSettings settings, BatchingExecutor shortTasks) {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         Executor threads = server.getThreadPool();
         // After a group of responses, many connections read their next request at once. Batch those tasks on a few
         // threads.
         Executor executor = task -> (task instanceof Connection ? shortTasks : threads).execute(task);
-        ServerConnector made = new ServerConnector(server, executor, null, null, 1, 1, protocols(http));
+        ServerConnector made = new ServerConnector(server, executor, null, null, 1, 1, createConnectionFactories(http));
         made.setHost(settings.host());
         made.setPort(settings.port());
         made.setIdleTimeout(IDLE_MILLIS);
@@ -183,8 +184,11 @@ public final class SalesHttp implements AutoCloseable {
         return made;
     }
 
-    /** With a certificate, the port also accepts plain HTTP, to answer it with an error that names the right scheme. */
-    private ConnectionFactory[] protocols(HttpConfiguration http) {
+    /**
+     * Creates the protocols of the port. With a certificate, the port also accepts plain HTTP, so that the server can
+     * answer such requests with an error that names the right scheme.
+     */
+    private ConnectionFactory[] createConnectionFactories(HttpConfiguration http) {
         HttpConnectionFactory plain = new HttpConnectionFactory(http);
         if (certificate.isEmpty()) {
             return new ConnectionFactory[] {plain};
@@ -198,29 +202,29 @@ public final class SalesHttp implements AutoCloseable {
 
     /** Adds the routes that every node answers itself. */
     private void addNodeRoutes(RouteTable routes) {
-        routes.getQuick("/api/openapi.json", node::openApi)
-                .getQuick("/api/cluster", node::cluster)
-                .getQuick("/health/live", node::live)
-                .getQuick("/health/ready", node::ready)
-                .getQuick("/metrics", node::metrics)
-                .get("/api/events", events::listen);
+        routes.addQuickGet("/api/openapi.json", node::serveOpenApi)
+                .addQuickGet("/api/cluster", node::serveClusterStatus)
+                .addQuickGet("/health/live", node::serveLiveness)
+                .addQuickGet("/health/ready", node::serveReadiness)
+                .addQuickGet("/metrics", node::serveMetrics)
+                .addGet("/api/events", events::listen);
     }
 
     private static void addAccountRoutes(
             RouteTable routes, CoordinatorRouter routing, AccountRoutes accounts, AccountLimits limits) {
-        routes.post(
+        routes.addPost(
                         "/api/session",
                         limits.limitPasswordChecks(
-                                accounts.withoutSampleLogins(routing.onCoordinator(accounts::logIn))))
-                .get("/api/session", routing.onCoordinatorOrStale(accounts::whoAmI))
-                .delete("/api/session", routing.onCoordinator(accounts::logOut))
-                .post(
+                                accounts.rejectSampleLogins(routing.routeToCoordinator(accounts::logIn))))
+                .addGet("/api/session", routing.routeRead(accounts::getCurrentUser))
+                .addDelete("/api/session", routing.routeToCoordinator(accounts::logOut))
+                .addPost(
                         "/api/session/password",
-                        limits.limitPasswordChecks(routing.onCoordinator(accounts::changePassword)))
-                .post("/api/users", limits.limitNewAccounts(routing.onCoordinator(accounts::register)))
-                .get("/api/users", routing.onCoordinatorOrStale(accounts::list))
-                .post("/api/users/{cpf}/password", routing.onCoordinator(accounts::resetPassword))
-                .post("/api/users/{cpf}/close", routing.onCoordinator(accounts::close));
+                        limits.limitPasswordChecks(routing.routeToCoordinator(accounts::changePassword)))
+                .addPost("/api/users", limits.limitNewAccounts(routing.routeToCoordinator(accounts::register)))
+                .addGet("/api/users", routing.routeRead(accounts::listAccounts))
+                .addPost("/api/users/{cpf}/password", routing.routeToCoordinator(accounts::resetPassword))
+                .addPost("/api/users/{cpf}/close", routing.routeToCoordinator(accounts::closeAccount));
     }
 
     private void addSalesRoutes(
@@ -230,28 +234,28 @@ public final class SalesHttp implements AutoCloseable {
         BatchRoutes batches = new BatchRoutes(services, api);
         ListRoutes lists = new ListRoutes(api, services.database(), workers);
         ReportRoutes reports = new ReportRoutes(api);
-        routes.postQuick("/api/sales", routing.onCoordinatorIdempotent(sales::record))
-                .post("/api/sales/{id}/void", routing.onCoordinator(sales::voidSale))
-                .post("/api/batches", routing.onCoordinatorIdempotent(batches::record))
-                .postFile(
+        routes.addQuickPost("/api/sales", routing.routeIdempotentToCoordinator(sales::record))
+                .addPost("/api/sales/{id}/void", routing.routeToCoordinator(sales::voidSale))
+                .addPost("/api/batches", routing.routeIdempotentToCoordinator(batches::record))
+                .addFilePost(
                         "/api/import-preview",
                         ImportRoutes.MAX_FILE_BYTES,
-                        routing.forUpload(new ImportRoutes(services, api, workers)::preview))
-                .post("/api/imports/{id}/void", routing.onCoordinator(batches::voidImport))
-                .post("/api/imports/{id}/restore", routing.onCoordinator(batches::restoreImport))
-                .post("/api/chains", routing.onCoordinator(catalog::addChain))
-                .post("/api/stores", routing.onCoordinator(catalog::addStore))
-                .get("/api/sales", routing.onCoordinatorOrStale(lists::sales))
-                .get("/api/sales.csv", routing.onCoordinatorOrStale(lists::csv))
-                .get("/api/sales/{id}", routing.onCoordinatorOrStale(sales::find))
-                .get("/api/batches/{id}", routing.onCoordinatorOrStale(batches::find))
-                .get("/api/imports", routing.onCoordinatorOrStale(batches::imports))
-                .get("/api/imports/{id}", routing.onCoordinatorOrStale(batches::findImport))
-                .get("/api/audit", routing.onCoordinatorOrStale(lists::audit))
-                .get("/api/chains", routing.onCoordinatorOrStale(catalog::chains))
-                .get("/api/stores", routing.onCoordinatorOrStale(catalog::stores));
-        reports.byName()
-                .forEach((name, call) -> routes.get("/api/reports/" + name, routing.onCoordinatorOrStale(call)));
+                        routing.routeUpload(new ImportRoutes(services, api, workers)::preview))
+                .addPost("/api/imports/{id}/void", routing.routeToCoordinator(batches::voidImport))
+                .addPost("/api/imports/{id}/restore", routing.routeToCoordinator(batches::restoreImport))
+                .addPost("/api/chains", routing.routeToCoordinator(catalog::addChain))
+                .addPost("/api/stores", routing.routeToCoordinator(catalog::addStore))
+                .addGet("/api/sales", routing.routeRead(lists::listSales))
+                .addGet("/api/sales.csv", routing.routeRead(lists::exportCsv))
+                .addGet("/api/sales/{id}", routing.routeRead(sales::find))
+                .addGet("/api/batches/{id}", routing.routeRead(batches::find))
+                .addGet("/api/imports", routing.routeRead(batches::listImports))
+                .addGet("/api/imports/{id}", routing.routeRead(batches::findImport))
+                .addGet("/api/audit", routing.routeRead(lists::listAudit))
+                .addGet("/api/chains", routing.routeRead(catalog::listChains))
+                .addGet("/api/stores", routing.routeRead(catalog::listStores));
+        reports.createRoutesByName()
+                .forEach((name, call) -> routes.addGet("/api/reports/" + name, routing.routeRead(call)));
     }
 
     /** Returns the port on which the server listens. */

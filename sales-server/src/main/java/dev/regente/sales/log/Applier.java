@@ -237,7 +237,7 @@ final class Applier {
             return;
         }
         Iterator<Step> steps = entries.iterator();
-        database.decide(entries.stream().map(Step::entry).toList(), outcome -> {
+        database.applyWithoutCommit(entries.stream().map(Step::entry).toList(), outcome -> {
             // Entries that were applied before have no outcome.
             Step step = steps.next();
             while (step.entry().index() != outcome.index()) {

@@ -127,7 +127,7 @@ public class ReplicatedLog extends NodeLog {
                         self,
                         settings.replica(),
                         database.applied(),
-                        database.installed(),
+                        database.installedSnapshotPosition(),
                         knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
                 .tap(this::handleOnEventLoop)
                 .listener(this::onReplica);
@@ -439,7 +439,7 @@ public class ReplicatedLog extends NodeLog {
             if (database.install(copy)) {
                 LOG.info("{} installed a snapshot up to log entry {}", self, database.applied());
             }
-            Position end = database.installed();
+            Position end = database.installedSnapshotPosition();
             if (end.index() > 0) {
                 ask(replica, () -> new ReplicaAsk.Installed(end));
             }

@@ -63,7 +63,7 @@ public final class SharedLog extends NodeLog {
     /** Starts the periodic health check of the database. */
     @Override
     public void started() {
-        DatabaseWatch started = new DatabaseWatch(self, database::trouble, database::abortWrite, election());
+        DatabaseWatch started = new DatabaseWatch(self, database::probeWritability, database::abortWrite, election());
         watch = Optional.of(started);
         started.start();
     }
@@ -147,7 +147,7 @@ public final class SharedLog extends NodeLog {
             return;
         }
         try {
-            database.seal(token);
+            database.registerToken(token);
             sealedToken = token;
             refusals = 0;
             lastRefusal = "";
@@ -162,7 +162,7 @@ public final class SharedLog extends NodeLog {
                         self,
                         refusal);
             }
-            refusals = e.stale() ? refusals + 1 : 0;
+            refusals = e.isStaleToken() ? refusals + 1 : 0;
             if (refusals >= MAX_REFUSALS) {
                 // After a reset the nodes count tokens from 1 again, but the database still has the old, higher token.
                 refusals = 0;
@@ -186,8 +186,10 @@ public final class SharedLog extends NodeLog {
         } catch (SharedDatabase.WriteFailed e) {
             fail(
                     batch,
-                    e.surelyNotDone() ? LogException.notDone(e.getMessage()) : LogException.unknown(e.getMessage()));
-            if (e.stale()) {
+                    e.isCertainlyNotCommitted()
+                            ? LogException.notDone(e.getMessage())
+                            : LogException.unknown(e.getMessage()));
+            if (e.isStaleToken()) {
                 sealedToken = 0;
                 electedToken = 0;
             }

@@ -189,7 +189,7 @@ final class SnapshotTransfer implements AutoCloseable {
             return;
         }
         try {
-            Position end = StateCopy.adopt(incomingFile, self);
+            Position end = StateCopy.assignToNode(incomingFile, self);
             LOG.info(
                     "{} downloaded a snapshot from {} up to log entry {} ({} bytes)",
                     self,

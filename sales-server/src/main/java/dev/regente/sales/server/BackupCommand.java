@@ -45,7 +45,8 @@ final class BackupCommand extends DataFileCommand {
         } catch (DatabaseException | IllegalArgumentException e) {
             return failure(e.getMessage());
         } catch (IOException e) {
-            return failure("cannot read the cluster membership in " + data + ": " + DatabaseException.reason(e));
+            return failure(
+                    "cannot read the cluster membership in " + data + ": " + DatabaseException.describeReason(e));
         }
     }
 }

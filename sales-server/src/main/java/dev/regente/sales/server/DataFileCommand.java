@@ -50,7 +50,7 @@ abstract class DataFileCommand implements Callable<Integer> {
         } catch (NoSuchFileException e) {
             return Optional.of("there is no " + file);
         } catch (IOException e) {
-            return Optional.of("cannot read " + file + ": " + DatabaseException.reason(e));
+            return Optional.of("cannot read " + file + ": " + DatabaseException.describeReason(e));
         }
     }
 

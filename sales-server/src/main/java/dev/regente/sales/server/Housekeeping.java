@@ -148,11 +148,11 @@ final class Housekeeping implements AutoCloseable {
         if (sampleLogins) {
             return List.of();
         }
-        List<User> managers = database.read(view -> view.users(Role.MANAGER)).stream()
+        List<User> managers = database.read(view -> view.listUsers(Role.MANAGER)).stream()
                 .filter(user -> !user.isClosed())
                 .toList();
         return managers.stream()
-                        .allMatch(user -> DemoData.isLogin(user.cpf(), DemoData.PASSWORD)
+                        .allMatch(user -> DemoData.isSampleLogin(user.cpf(), DemoData.PASSWORD)
                                 && PasswordHasher.matchesBlocking(DemoData.PASSWORD, user.passwordHash()))
                 ? managers
                 : List.of();
@@ -179,7 +179,7 @@ final class Housekeeping implements AutoCloseable {
     /** Returns whether the existing manager came from this request, which another node may have submitted. */
     private boolean isRequestedManagerPresent(Value.Bytes request) {
         User requested = ((Command.FirstManager) CommandCodec.decode(request)).user();
-        return database.read(view -> view.user(requested.cpf())).equals(Optional.of(requested));
+        return database.read(view -> view.findUser(requested.cpf())).equals(Optional.of(requested));
     }
 
     private void loadSampleData() {

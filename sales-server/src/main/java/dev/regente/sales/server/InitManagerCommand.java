@@ -45,15 +45,15 @@ final class InitManagerCommand extends DataFileCommand {
             String password = readPassword();
             User manager = new User(
                     Cpf.parse(cpf),
-                    InputValidation.name("name", name),
-                    InputValidation.birthYear(birthYear, LocalDate.now(java.time.ZoneId.systemDefault())),
+                    InputValidation.checkName("name", name),
+                    InputValidation.checkBirthYear(birthYear, LocalDate.now(java.time.ZoneId.systemDefault())),
                     Role.MANAGER,
                     PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, password));
             new FirstManagerFile(data).write(new FirstManager(manager, System.currentTimeMillis()));
         } catch (InvalidInput e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         } catch (IOException e) {
-            return failure("cannot write to " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot write to " + data + ": " + DatabaseException.describeReason(e));
         }
         return printResult("The node with the data directory " + data
                 + " will create the manager as soon as the cluster has a coordinator,"

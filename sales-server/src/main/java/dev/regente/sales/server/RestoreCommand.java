@@ -55,7 +55,7 @@ final class RestoreCommand extends DataFileCommand {
                 return usageError(data + " is not an empty directory; restore into a new or empty one");
             }
         } catch (IOException e) {
-            return failure("cannot list the directory " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
         }
         try {
             List<String> faults = StateCopy.verify(from);
@@ -88,10 +88,10 @@ final class RestoreCommand extends DataFileCommand {
             PrivateFiles.createDirectories(data);
             Files.copy(from, part);
             StateCopy.endSessions(part);
-            RestoredCluster members = RestoredCluster.parse(StateCopy.members(part));
+            RestoredCluster members = RestoredCluster.parse(StateCopy.readMembers(part));
             StateCopy.writeMembers(part, "");
             members.write(data);
-            Position end = StateCopy.adopt(part, "n" + id);
+            Position end = StateCopy.assignToNode(part, "n" + id);
             PrivateFiles.giveToOwnerOfDirectory(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
             return printResult("Restored node " + id + " up to log entry " + end.index()
@@ -102,7 +102,8 @@ final class RestoreCommand extends DataFileCommand {
         } catch (DatabaseException | IllegalArgumentException e) {
             return failure(e.getMessage() + cleanUp(part, existed));
         } catch (IOException e) {
-            return failure("cannot write to " + data + ": " + DatabaseException.reason(e) + cleanUp(part, existed));
+            return failure(
+                    "cannot write to " + data + ": " + DatabaseException.describeReason(e) + cleanUp(part, existed));
         }
     }
 

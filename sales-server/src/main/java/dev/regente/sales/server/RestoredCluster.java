@@ -51,7 +51,7 @@ record RestoredCluster(String peers, Set<Integer> removed) {
         try {
             return Files.exists(file) ? Optional.of(parse(Files.readString(file))) : Optional.empty();
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read " + file + ": " + DatabaseException.reason(e), e);
+            throw new IllegalArgumentException("cannot read " + file + ": " + DatabaseException.describeReason(e), e);
         }
     }
 

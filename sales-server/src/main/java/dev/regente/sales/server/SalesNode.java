@@ -296,7 +296,7 @@ public final class SalesNode implements AutoCloseable {
             builder.trace(trace);
         } catch (IOException e) {
             throw new StartException(
-                    "--trace: " + settings.trace + " cannot be written: " + DatabaseException.reason(e), e);
+                    "--trace: " + settings.trace + " cannot be written: " + DatabaseException.describeReason(e), e);
         }
     }
 

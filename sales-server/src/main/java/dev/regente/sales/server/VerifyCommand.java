@@ -33,7 +33,7 @@ final class VerifyCommand extends DataFileCommand {
             List<String> faults = StateCopy.verify(file);
             if (faults.isEmpty()) {
                 return printResult("No problems found. The file contains the log up to entry "
-                        + StateCopy.position(file).index());
+                        + StateCopy.readPosition(file).index());
             }
             faults.forEach(this::failure);
             return ExitCode.SOFTWARE;

@@ -121,8 +121,8 @@ class SalesDatabaseTest {
         assertThat(apply(6, batch("third", 3, other))).isInstanceOf(Decision.BatchDeclined.class);
         database.read(view -> {
             assertThat(view.networkTotal(may)).isEqualTo(new SalesView.Total(130, 130_00));
-            assertThat(view.sale("b-129")).isPresent();
-            assertThat(view.sale("b-130")).isEmpty();
+            assertThat(view.findSale("b-129")).isPresent();
+            assertThat(view.findSale("b-130")).isEmpty();
             return null;
         });
         assertThat(StateCopy.verify(dir.resolve("sales.db"))).isEmpty();
@@ -132,24 +132,26 @@ class SalesDatabaseTest {
     void decisionsAreReportedAtOnceAndReadableAfterCommit() {
         loadSamples();
         List<Long> reports = new ArrayList<>();
-        database.decide(
+        database.applyWithoutCommit(
                 List.of(entry(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01")), openingEntry(4)),
                 outcome -> reports.add(outcome.index() * 100 + database.applied()));
-        database.decide(List.of(openingEntry(4), openingEntry(5)), outcome -> reports.add(outcome.index()));
+        database.applyWithoutCommit(List.of(openingEntry(4), openingEntry(5)), outcome -> reports.add(outcome.index()));
         assertThat(reports).containsExactly(302L, 402L, 5L);
         assertThat(database.hasUncommitted()).isTrue();
-        assertThat(database.<Boolean>read(view -> view.sale("x-1").isPresent())).isFalse();
+        assertThat(database.<Boolean>read(view -> view.findSale("x-1").isPresent()))
+                .isFalse();
         database.commit();
         assertThat(database.applied()).isEqualTo(5);
         assertThat(database.hasUncommitted()).isFalse();
-        assertThat(database.<Boolean>read(view -> view.sale("x-1").isPresent())).isTrue();
+        assertThat(database.<Boolean>read(view -> view.findSale("x-1").isPresent()))
+                .isTrue();
     }
 
     @Test
     void failureRollsBackUncommittedDecisions() {
         loadSamples();
-        database.decide(List.of(entry(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01"))), outcome -> {});
-        assertThatThrownBy(() -> database.decide(List.of(openingEntry(5)), outcome -> {}))
+        database.applyWithoutCommit(List.of(entry(3, sale("x-1", ANA, "martins-1", 1, "2024-01-01"))), outcome -> {});
+        assertThatThrownBy(() -> database.applyWithoutCommit(List.of(openingEntry(5)), outcome -> {}))
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("gap");
         assertThat(database.hasUncommitted()).isFalse();
@@ -163,15 +165,16 @@ class SalesDatabaseTest {
     void sessionIsKnownUntilItIsClosedAndReflectsAccountChanges() {
         loadSamples();
         Value.Bytes token = Value.of(new byte[] {1, 2, 3});
-        assertThat(database.login(token)).isEmpty();
+        assertThat(database.findLogin(token)).isEmpty();
         apply(3, new Command.OpenSession(new Session(token, ANA, 5_000), 1));
-        SalesData.Login login = database.login(token).orElseThrow();
+        SalesData.Login login = database.findLogin(token).orElseThrow();
         assertThat(login.expiresMillis()).isEqualTo(5_000);
-        assertThat(database.login(token).orElseThrow()).isSameAs(login);
+        assertThat(database.findLogin(token).orElseThrow()).isSameAs(login);
         apply(4, new Command.ChangePassword(ANA, "other", ANA, Optional.of(token), 2));
-        assertThat(database.login(token).orElseThrow().user().passwordHash()).isEqualTo("other");
+        assertThat(database.findLogin(token).orElseThrow().user().passwordHash())
+                .isEqualTo("other");
         apply(5, new Command.CloseSession(token));
-        assertThat(database.login(token)).isEmpty();
+        assertThat(database.findLogin(token)).isEmpty();
     }
 
     private static long cents(SalesView view, SalesView.Scope of, String id) {
@@ -207,8 +210,8 @@ class SalesDatabaseTest {
             assertThat(view.total(SalesView.Scope.SELLER, MARIA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 250_00));
             assertThat(cents(view, SalesView.Scope.STORE, "martins-2")).isEqualTo(340_00);
-            assertThat(view.chains()).hasSize(3);
-            assertThat(view.stores()).hasSize(6);
+            assertThat(view.listChains()).hasSize(3);
+            assertThat(view.listStores()).hasSize(6);
             return null;
         });
     }
@@ -237,7 +240,7 @@ class SalesDatabaseTest {
             assertThat(view.networkTotal(Period.ALWAYS)).isEqualTo(new SalesView.Total(8, 1610_00));
             assertThat(view.total(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 500_00));
-            assertThat(view.sale("demo-9").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "test", 9));
+            assertThat(view.findSale("demo-9").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "test", 9));
             return null;
         });
     }
@@ -274,7 +277,8 @@ class SalesDatabaseTest {
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("entry 5 cannot follow entry 3");
         assertThat(database.applied()).isEqualTo(2);
-        assertThat((boolean) database.read(view -> view.sale("a").isPresent())).isFalse();
+        assertThat((boolean) database.read(view -> view.findSale("a").isPresent()))
+                .isFalse();
         assertThat(database.apply(List.of(entry(3, sale("a", JOAO, "martins-1", 100, "2026-01-01")))))
                 .hasSize(1);
     }
@@ -309,14 +313,14 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         assertThat(database.copyTo(copy)).isEqualTo(new Position(0, 2));
-        assertThat(StateCopy.adopt(copy, "n2")).isEqualTo(new Position(0, 2));
+        assertThat(StateCopy.assignToNode(copy, "n2")).isEqualTo(new Position(0, 2));
         String expected = dump(database, dir.resolve("sales.db"));
         Path file = dir.resolve("other.db");
         try (SalesDatabase other = SalesDatabase.open(file, "n2")) {
             other.apply(List.of(openingEntry(1)));
             assertThat(other.install(copy)).isTrue();
             assertThat(other.applied()).isEqualTo(2);
-            assertThat(other.installed()).isEqualTo(new Position(0, 2));
+            assertThat(other.installedSnapshotPosition()).isEqualTo(new Position(0, 2));
             assertThat(dump(other, file)
                             .replaceAll("meta\\|(node|installed)\\|.*", "")
                             .strip())
@@ -326,7 +330,8 @@ class SalesDatabaseTest {
             Path old = dir.resolve("old.db");
             database.copyTo(old);
             assertThat(other.install(old)).as("no newer").isFalse();
-            assertThat(other.<Boolean>read(view -> view.sale("a").isPresent())).isTrue();
+            assertThat(other.<Boolean>read(view -> view.findSale("a").isPresent()))
+                    .isTrue();
         }
     }
 
@@ -413,7 +418,8 @@ class SalesDatabaseTest {
                 .hasMessageContaining("SQLITE_FULL")
                 .hasMessageContaining("free up disk space");
         assertThat(database.applied()).isEqualTo(2);
-        assertThat((boolean) database.read(view -> view.sale("a").isPresent())).isFalse();
+        assertThat((boolean) database.read(view -> view.findSale("a").isPresent()))
+                .isFalse();
     }
 
     @Test

@@ -20,7 +20,7 @@ class SharedConnectionsTest {
         "db.example/sales?ssl=true, "
     })
     void databaseOnOtherMachineMayBeUnencrypted(String place, String host) {
-        assertThat(SharedConnections.unencryptedHost("jdbc:postgresql://" + place)
+        assertThat(SharedConnections.findUnencryptedHost("jdbc:postgresql://" + place)
                         .orElse(null))
                 .isEqualTo(host);
     }

@@ -41,12 +41,12 @@ class SharedDatabaseIT {
     @Test
     void sampleDataGivesExpectedTotals() throws Exception {
         try (SharedDatabase database = PostgresFixture.database()) {
-            database.seal(3);
+            database.registerToken(3);
             assertThat(database.apply(3, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
             assertThat(database.applied()).isEqualTo(1);
             assertThat(database.<SalesView.Total>read(view -> view.networkTotal(Period.ALWAYS)))
                     .isEqualTo(new SalesView.Total(9, 167_000));
-            assertThat(database.<List<SalesView.RankingRow>>read(view -> view.chains(Period.ALWAYS)))
+            assertThat(database.<List<SalesView.RankingRow>>read(view -> view.rankChains(Period.ALWAYS)))
                     .extracting(ranked -> ranked.total().cents())
                     .containsExactly(68_000L, 55_000L, 44_000L);
         }
@@ -55,15 +55,15 @@ class SharedDatabaseIT {
     @Test
     void oldCoordinatorCannotWriteAfterNewOneSealsToken() throws Exception {
         try (SharedDatabase database = PostgresFixture.database()) {
-            database.seal(3);
-            database.seal(4);
+            database.registerToken(3);
+            database.registerToken(4);
             assertThatThrownBy(() -> database.apply(3, List.of(SEED)))
                     .isInstanceOfSatisfying(SharedDatabase.WriteFailed.class, failure -> {
-                        assertThat(failure.surelyNotDone()).isTrue();
-                        assertThat(failure.stale()).isTrue();
+                        assertThat(failure.isCertainlyNotCommitted()).isTrue();
+                        assertThat(failure.isStaleToken()).isTrue();
                     });
             assertThat(database.<Boolean>read(SalesView::isEmpty)).isTrue();
-            assertThatThrownBy(() -> database.seal(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
         }
     }
 
@@ -79,7 +79,7 @@ class SharedDatabaseIT {
     }
 
     private static int socketTimeoutMillis(String url) throws SQLException {
-        try (HikariDataSource pool = new HikariDataSource(SharedConnections.settings(url));
+        try (HikariDataSource pool = new HikariDataSource(SharedConnections.createPoolSettings(url));
                 Connection connection = pool.getConnection()) {
             return connection.getNetworkTimeout();
         }
@@ -96,14 +96,15 @@ class SharedDatabaseIT {
     @Test
     void voidedSalesAreFoundByTheirLogEntry() throws Exception {
         try (SharedDatabase database = PostgresFixture.database()) {
-            database.seal(3);
+            database.registerToken(3);
             database.apply(3, List.of(SEED));
-            Sale sale = database.read(view -> view.recordedAfter(0, 1).get(0).sale());
+            Sale sale =
+                    database.read(view -> view.listRecordedAfter(0, 1).get(0).sale());
             Sale.Voiding by = new Sale.Voiding(new Cpf("56789012345"), "typed twice", 7);
             database.apply(3, List.of(CommandCodec.encode(new Command.VoidSale(sale.id(), by))));
-            assertThat(database.<List<SalesView.Voided>>read(view -> view.voidedAfter(1, 10)))
-                    .containsExactly(new SalesView.Voided(sale.voidedBy(by), 2));
-            assertThat(database.<List<SalesView.Voided>>read(view -> view.voidedAfter(2, 10)))
+            assertThat(database.<List<SalesView.Voided>>read(view -> view.listVoidedAfter(1, 10)))
+                    .containsExactly(new SalesView.Voided(sale.withVoiding(by), 2));
+            assertThat(database.<List<SalesView.Voided>>read(view -> view.listVoidedAfter(2, 10)))
                     .isEmpty();
         }
     }
@@ -133,7 +134,7 @@ class SharedDatabaseIT {
                 SharedDatabase vanishes =
                         SharedDatabase.open(url.replaceFirst("//[^/]+/", "//127.0.0.1:" + line.port() + "/"), "test");
                 SharedDatabase next = SharedDatabase.open(url, "test")) {
-            vanishes.seal(3);
+            vanishes.registerToken(3);
             CompletableFuture<Throwable> end = new CompletableFuture<>();
             Thread writer = new Thread(
                     () -> end.complete(catchThrowable(() -> vanishes.apply(3, List.of(SEED)))), "vanishing-writer");
@@ -149,14 +150,14 @@ class SharedDatabaseIT {
             }
             awaitSession(url, "state = 'idle in transaction'");
 
-            next.seal(4);
+            next.registerToken(4);
             assertThat(next.apply(4, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
 
             vanishes.abortWrite();
             assertThat(end.get(5, TimeUnit.MINUTES))
                     .isInstanceOfSatisfying(
-                            SharedDatabase.WriteFailed.class,
-                            failure -> assertThat(failure.surelyNotDone()).isTrue());
+                            SharedDatabase.WriteFailed.class, failure -> assertThat(failure.isCertainlyNotCommitted())
+                                    .isTrue());
         }
     }
 
@@ -170,7 +171,7 @@ class SharedDatabaseIT {
                 Statement statement = other.createStatement()) {
             other.setAutoCommit(false);
             statement.execute("SELECT 1 FROM regente_fencing FOR UPDATE");
-            assertThatThrownBy(() -> database.seal(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+            assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
             String blocked = "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))";
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
             while (statement.executeQuery(blocked).next()) {
@@ -189,11 +190,12 @@ class SharedDatabaseIT {
             statement.execute("CREATE ROLE demoted LOGIN SUPERUSER");
             statement.execute("ALTER ROLE demoted SET default_transaction_read_only = on");
             try (SharedDatabase database = SharedDatabase.open(url.replace("user=postgres", "user=demoted"), "test")) {
-                assertThatThrownBy(() -> database.seal(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
-                assertThat(database.trouble()).isPresent();
+                assertThatThrownBy(() -> database.registerToken(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+                assertThat(database.probeWritability()).isPresent();
                 statement.execute("ALTER ROLE demoted RESET default_transaction_read_only");
                 long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-                while (database.trouble().isPresent() || catchThrowable(() -> database.seal(3)) != null) {
+                while (database.probeWritability().isPresent()
+                        || catchThrowable(() -> database.registerToken(3)) != null) {
                     assertThat(System.nanoTime()).as("it writes again").isLessThan(end);
                 }
                 assertThat(database.apply(3, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
@@ -205,11 +207,11 @@ class SharedDatabaseIT {
     void readOnlyDatabaseIsReportedAsTrouble() throws Exception {
         String url = PostgresFixture.url();
         try (SharedDatabase database = SharedDatabase.open(url, "test")) {
-            assertThat(database.trouble()).isEmpty();
+            assertThat(database.probeWritability()).isEmpty();
         }
         String readOnly = url + "&options=-c%20default_transaction_read_only=on";
         try (SharedDatabase standby = SharedDatabase.open(readOnly, "test")) {
-            assertThat(standby.trouble())
+            assertThat(standby.probeWritability())
                     .hasValueSatisfying(why -> assertThat(why).contains("read-only"));
         }
     }

@@ -67,7 +67,7 @@ class CommandCodecTest {
     @ParameterizedTest
     @CsvSource({"2, 5", "3, 2"})
     void commandsUnknownToOlderVersionsHaveNewLayout(long layout, int count) {
-        assertThat(commands().filter(command -> CommandCodec.layout(command) == layout))
+        assertThat(commands().filter(command -> CommandCodec.requiredLayout(command) == layout))
                 .hasSize(count)
                 .allSatisfy(command -> assertThat(ValueCodec.decode(CommandCodec.encode(command)))
                         .isInstanceOfSatisfying(

@@ -27,12 +27,12 @@ class InputValidationTest {
                 "+12023-01-01"
             })
     void invalidDateIsRejected(String text) {
-        assertThatThrownBy(() -> InputValidation.date("from", text)).isInstanceOf(InvalidInput.class);
+        assertThatThrownBy(() -> InputValidation.parseDate("from", text)).isInstanceOf(InvalidInput.class);
     }
 
     @Test
     void isoDateIsParsed() {
-        assertThat(InputValidation.date("from", "2024-02-29")).isEqualTo(LocalDate.of(2024, 2, 29));
+        assertThat(InputValidation.parseDate("from", "2024-02-29")).isEqualTo(LocalDate.of(2024, 2, 29));
     }
 
     @Test
@@ -48,37 +48,41 @@ class InputValidationTest {
 
     @Test
     void birthYearIsBetween1900AndCurrentYear() {
-        assertThat(InputValidation.birthYear(1990, TODAY)).isEqualTo(1990);
-        assertThat(InputValidation.birthYear(2026, TODAY)).isEqualTo(2026);
-        assertThatThrownBy(() -> InputValidation.birthYear(1432, TODAY)).hasMessageContaining("between 1900 and 2026");
-        assertThatThrownBy(() -> InputValidation.birthYear(2027, TODAY)).isInstanceOf(InvalidInput.class);
+        assertThat(InputValidation.checkBirthYear(1990, TODAY)).isEqualTo(1990);
+        assertThat(InputValidation.checkBirthYear(2026, TODAY)).isEqualTo(2026);
+        assertThatThrownBy(() -> InputValidation.checkBirthYear(1432, TODAY))
+                .hasMessageContaining("between 1900 and 2026");
+        assertThatThrownBy(() -> InputValidation.checkBirthYear(2027, TODAY)).isInstanceOf(InvalidInput.class);
     }
 
     @Test
     void nameIsTrimmedAndValidated() {
-        assertThat(InputValidation.name("name", "  Ana, de Souza ")).isEqualTo("Ana, de Souza");
-        assertThatThrownBy(() -> InputValidation.name("name", "  ")).hasMessage("name must not be empty");
-        assertThatThrownBy(() -> InputValidation.name("name", "x".repeat(101))).hasMessageContaining("at most 100");
-        assertThatThrownBy(() -> InputValidation.name("name", "a\nb")).hasMessageContaining("control characters");
-        assertThatThrownBy(() -> InputValidation.name("name", "a\u2028b")).hasMessageContaining("control characters");
-        assertThatThrownBy(() -> InputValidation.name("name", "a\u202Eb")).hasMessageContaining("control characters");
+        assertThat(InputValidation.checkName("name", "  Ana, de Souza ")).isEqualTo("Ana, de Souza");
+        assertThatThrownBy(() -> InputValidation.checkName("name", "  ")).hasMessage("name must not be empty");
+        assertThatThrownBy(() -> InputValidation.checkName("name", "x".repeat(101)))
+                .hasMessageContaining("at most 100");
+        assertThatThrownBy(() -> InputValidation.checkName("name", "a\nb")).hasMessageContaining("control characters");
+        assertThatThrownBy(() -> InputValidation.checkName("name", "a\u2028b"))
+                .hasMessageContaining("control characters");
+        assertThatThrownBy(() -> InputValidation.checkName("name", "a\u202Eb"))
+                .hasMessageContaining("control characters");
     }
 
     @Test
     void invalidIdIsRejected() {
-        assertThat(InputValidation.id("id", "5f0c2f7e-8a9b_1.2")).isNotEmpty();
-        assertThatThrownBy(() -> InputValidation.id("id", "")).isInstanceOf(InvalidInput.class);
-        assertThatThrownBy(() -> InputValidation.id("id", "a b")).isInstanceOf(InvalidInput.class);
-        assertThatThrownBy(() -> InputValidation.id("id", "x".repeat(65))).isInstanceOf(InvalidInput.class);
-        assertThatThrownBy(() -> InputValidation.id("id", "../x")).isInstanceOf(InvalidInput.class);
+        assertThat(InputValidation.checkId("id", "5f0c2f7e-8a9b_1.2")).isNotEmpty();
+        assertThatThrownBy(() -> InputValidation.checkId("id", "")).isInstanceOf(InvalidInput.class);
+        assertThatThrownBy(() -> InputValidation.checkId("id", "a b")).isInstanceOf(InvalidInput.class);
+        assertThatThrownBy(() -> InputValidation.checkId("id", "x".repeat(65))).isInstanceOf(InvalidInput.class);
+        assertThatThrownBy(() -> InputValidation.checkId("id", "../x")).isInstanceOf(InvalidInput.class);
     }
 
     @Test
     void cnpjHasTwelveLettersOrDigitsAndTwoDigits() {
-        assertThat(InputValidation.cnpj("11111111000101")).isEqualTo("11111111000101");
-        assertThat(InputValidation.cnpj("11.111.111/0001-01")).isEqualTo("11111111000101");
-        assertThat(InputValidation.cnpj("12.abc.345/01de-35")).isEqualTo("12ABC34501DE35");
-        assertThatThrownBy(() -> InputValidation.cnpj("1111111100010")).isInstanceOf(InvalidInput.class);
-        assertThatThrownBy(() -> InputValidation.cnpj("12ABC34501DE3X")).isInstanceOf(InvalidInput.class);
+        assertThat(InputValidation.parseCnpj("11111111000101")).isEqualTo("11111111000101");
+        assertThat(InputValidation.parseCnpj("11.111.111/0001-01")).isEqualTo("11111111000101");
+        assertThat(InputValidation.parseCnpj("12.abc.345/01de-35")).isEqualTo("12ABC34501DE35");
+        assertThatThrownBy(() -> InputValidation.parseCnpj("1111111100010")).isInstanceOf(InvalidInput.class);
+        assertThatThrownBy(() -> InputValidation.parseCnpj("12ABC34501DE3X")).isInstanceOf(InvalidInput.class);
     }
 }

@@ -81,7 +81,7 @@ class ReturnsAndImportsTest {
 
     private long countValidSales() {
         return java.util.stream.IntStream.range(0, 3000)
-                .mapToObj(i -> state.sale("s" + i))
+                .mapToObj(i -> state.findSale("s" + i))
                 .flatMap(Optional::stream)
                 .filter(sale -> sale.voided().isEmpty())
                 .count();

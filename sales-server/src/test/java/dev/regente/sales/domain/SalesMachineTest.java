@@ -77,7 +77,7 @@ class SalesMachineTest {
         assertDeclined(apply(record(sale("a", LUCAS, "martins-1", 100, TODAY, false))), Reason.NOT_A_SELLER);
         assertDeclined(apply(record(sale("a", JOAO, "nowhere", 100, TODAY, false))), Reason.UNKNOWN_STORE);
         assertDeclined(apply(record(sale("a", JOAO, "martins-1", 100, TODAY.plusDays(1), true))), Reason.FUTURE_DATE);
-        assertThat(state.sale("a")).isEmpty();
+        assertThat(state.findSale("a")).isEmpty();
         assertThat(apply(record(sale("a", JOAO, "martins-1", 100, TODAY, true))))
                 .isInstanceOf(Decision.SaleRecorded.class);
     }
@@ -91,7 +91,7 @@ class SalesMachineTest {
         assertThat(((Decision.SaleVoided) apply(byLucas)).repeat()).isTrue();
         assertDeclined(
                 apply(new Command.VoidSale("demo-1", new Sale.Voiding(LUCAS, "another", 8))), Reason.ALREADY_VOID);
-        assertThat(state.sale("demo-1").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "typed twice", 7));
+        assertThat(state.findSale("demo-1").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "typed twice", 7));
         assertThat(state.audit)
                 .filteredOn(line -> line.what().equals("void-sale"))
                 .singleElement()
@@ -131,7 +131,7 @@ class SalesMachineTest {
         User lucas = new User(LUCAS, "Lucas", 1988, Role.MANAGER, "own hash");
         other.apply(1, new Command.FirstManager(lucas, 1));
         assertThat(other.apply(2, DemoData.seed("demo hash"))).isInstanceOf(Decision.Seeded.class);
-        assertThat(fresh.user(LUCAS)).contains(lucas);
+        assertThat(fresh.findUser(LUCAS)).contains(lucas);
     }
 
     @Test
@@ -139,16 +139,16 @@ class SalesMachineTest {
         assertThat(apply(open(0, JOAO, 1000, 1))).isInstanceOf(Decision.SessionOpened.class);
         assertDeclined(apply(open(1, NOBODY, 1000, 1)), Reason.UNKNOWN_USER);
         assertDeclined(apply(open(1, JOAO, 1000, 1000)), Reason.EXPIRED);
-        assertThat(state.session(token(0))).as("dropped when it was over").isEmpty();
+        assertThat(state.findSession(token(0))).as("dropped when it was over").isEmpty();
         for (int i = 1; i <= SalesMachine.MAX_SESSIONS_PER_USER + 1; i++) {
             apply(open(i, ANA, 5000 + i, 2));
         }
-        assertThat(state.session(token(1)))
+        assertThat(state.findSession(token(1)))
                 .as("the one that ends first makes room")
                 .isEmpty();
-        assertThat(state.session(token(2))).isPresent();
+        assertThat(state.findSession(token(2))).isPresent();
         apply(new Command.CloseSession(token(2)));
-        assertThat(state.session(token(2))).isEmpty();
+        assertThat(state.findSession(token(2))).isEmpty();
         assertThat(apply(new Command.CloseSession(token(2)))).isEqualTo(new Decision.SessionClosed());
     }
 
@@ -192,9 +192,9 @@ class SalesMachineTest {
         assertDeclined(apply(close(ANA, JOAO)), Reason.NOT_A_MANAGER);
         assertDeclined(apply(close(NOBODY, LUCAS)), Reason.UNKNOWN_USER);
         assertThat(apply(close(ANA, LUCAS))).isInstanceOf(Decision.AccountClosed.class);
-        assertThat(state.session(Value.of(new byte[] {1}))).isEmpty();
-        assertThat(state.session(Value.of(new byte[] {2}))).isPresent();
-        assertThat(state.sale("demo-4").orElseThrow().seller()).isEqualTo(ANA);
+        assertThat(state.findSession(Value.of(new byte[] {1}))).isEmpty();
+        assertThat(state.findSession(Value.of(new byte[] {2}))).isPresent();
+        assertThat(state.findSale("demo-4").orElseThrow().seller()).isEqualTo(ANA);
 
         // what was begun before the account was closed, and is decided after it
         assertDeclined(apply(login(ANA, 3)), Reason.ACCOUNT_CLOSED);
@@ -210,10 +210,11 @@ class SalesMachineTest {
                         1)),
                 Reason.ACCOUNT_CLOSED);
         assertDeclined(
-                apply(new Command.RegisterUser(state.user(ANA).orElseThrow(), Optional.empty(), 1)), Reason.CPF_TAKEN);
+                apply(new Command.RegisterUser(state.findUser(ANA).orElseThrow(), Optional.empty(), 1)),
+                Reason.CPF_TAKEN);
 
         assertThat(apply(close(ANA, LUCAS)))
-                .isEqualTo(new Decision.AccountClosed(state.user(ANA).orElseThrow()));
+                .isEqualTo(new Decision.AccountClosed(state.findUser(ANA).orElseThrow()));
         apply(new Command.ChangePassword(ANA, "new", LUCAS, Optional.empty(), 1));
         assertThat(apply(login(ANA, 4))).isInstanceOf(Decision.SessionOpened.class);
         assertThat(state.audit.stream().map(SalesState.Audit::what))

@@ -98,7 +98,10 @@ class OpenApiIT {
         }
         // the reports stand in one table
         assertThat(registered.remove("GET /api/reports/")).isTrue();
-        new ReportRoutes(null).byName().keySet().forEach(name -> registered.add("GET /api/reports/" + name));
+        new ReportRoutes(null)
+                .createRoutesByName()
+                .keySet()
+                .forEach(name -> registered.add("GET /api/reports/" + name));
         assertThat(registered).hasSizeGreaterThan(30);
         assertThat(describedRoutes()).isEqualTo(registered);
     }

@@ -30,15 +30,15 @@ class RestoredSessionsTest {
                     new SalesDatabase.CommittedEntry(1, CommandCodec.encode(DemoData.seed("hash"))),
                     new SalesDatabase.CommittedEntry(
                             2, CommandCodec.encode(new Command.OpenSession(new Session(token, ana, 100), 1)))));
-            assertThat(database.login(token)).isPresent();
+            assertThat(database.findLogin(token)).isPresent();
         }
         Path data = dir.resolve("n2");
         int status = new CommandLine(new ServerCommand())
                 .execute("restore", "--from", backup.toString(), "--data", data.toString(), "--id", "2");
         assertThat(status).isZero();
         try (SalesDatabase restored = SalesDatabase.open(data.resolve("sales.db"), "n2")) {
-            assertThat(restored.login(token)).isEmpty();
-            assertThat(restored.read(view -> view.user(ana)).isPresent()).isTrue();
+            assertThat(restored.findLogin(token)).isEmpty();
+            assertThat(restored.read(view -> view.findUser(ana)).isPresent()).isTrue();
             assertThat(restored.applied()).isEqualTo(2);
         }
     }

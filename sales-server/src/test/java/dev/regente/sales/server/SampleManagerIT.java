@@ -55,7 +55,7 @@ class SampleManagerIT {
             assertThat(logIn(node, LUCAS, "demo").body().path("reason").asText())
                     .isEqualTo("sample-password");
             assertThat(node.database()
-                            .read(view -> view.user(new Cpf(LUCAS)))
+                            .read(view -> view.findUser(new Cpf(LUCAS)))
                             .orElseThrow()
                             .isClosed())
                     .isTrue();

@@ -76,7 +76,7 @@ class SnapshotIT {
         record(MANY);
         cluster.start(1);
         awaitAllSales(cluster);
-        assertThat(cluster.node(1).database().installed().index())
+        assertThat(cluster.node(1).database().installedSnapshotPosition().index())
                 .as("by a copy")
                 .isGreaterThan(0);
         record(20);

@@ -19,8 +19,8 @@ public final class AccountLimits {
     public static final Rate WRONG_PASSWORDS = new Rate(10 / 60.0, 30);
 
     /**
-     * The maximum concurrent password checks per client. Even through three nodes, one client cannot fill the queue of
-     * {@link PasswordHasher}.
+     * The maximum concurrent password checks per client. Even if it sends requests through three nodes, one client
+     * cannot fill the queue of {@link PasswordHasher}.
      */
     static final int MAX_HASHING = 16;
 
@@ -53,8 +53,8 @@ public final class AccountLimits {
     }
 
     private boolean isManager(Exchange exchange) {
-        return exchange.optionalSession()
-                .flatMap(services::sessionUser)
+        return exchange.findSession()
+                .flatMap(services::findSessionUser)
                 .filter(user -> user.role() == Role.MANAGER)
                 .isPresent();
     }
@@ -70,10 +70,10 @@ public final class AccountLimits {
             if (clients.isForwardedByNode(exchange)) {
                 return route.answer(exchange);
             }
-            String client = clients.of(exchange);
+            String client = clients.identify(exchange);
             limit.countAttempt(client, services.clock(), what + " from this address");
             int open = hashing.merge(client, 1, Integer::sum);
-            exchange.answered().whenComplete((all, failure) -> {
+            exchange.whenAnswered().whenComplete((all, failure) -> {
                 hashing.computeIfPresent(client, (key, count) -> count == 1 ? null : count - 1);
                 if (!counts.test(exchange.status())) {
                     limit.refund(client);

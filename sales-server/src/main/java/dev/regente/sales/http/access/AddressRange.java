@@ -32,10 +32,10 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
         if (address == null || given > bits) {
             throw new IllegalArgumentException("'" + text + "' is not an address such as 10.0.0.7 or 10.0.0.0/8");
         }
-        return new AddressRange(bits / 8, prefix(address, bits - given), bits - given);
+        return new AddressRange(bits / 8, extractPrefix(address, bits - given), bits - given);
     }
 
-    /** Parses a literal IP address without a DNS lookup. Returns null if the text is not one. */
+    /** Parses a literal IP address without a DNS lookup. Returns null if the text is not an IP address. */
     static InetAddress parseLiteral(String text) {
         try {
             return LITERAL.matcher(text).matches() ? InetAddress.getByName(text) : null;
@@ -44,12 +44,12 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
         }
     }
 
-    private static BigInteger prefix(InetAddress address, int hostBits) {
+    private static BigInteger extractPrefix(InetAddress address, int hostBits) {
         return new BigInteger(1, address.getAddress()).shiftRight(hostBits);
     }
 
     public boolean contains(InetAddress address) {
         return address.getAddress().length == addressBytes
-                && prefix(address, hostBits).equals(prefix);
+                && extractPrefix(address, hostBits).equals(prefix);
     }
 }

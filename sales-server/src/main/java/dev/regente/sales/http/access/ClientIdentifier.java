@@ -28,7 +28,7 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
     }
 
     /** Returns the key that identifies the client: its IPv4 address, or the /64 network of its IPv6 address. */
-    public String of(Exchange exchange) {
+    public String identify(Exchange exchange) {
         String client = exchange.ip();
         List<String> via = proxies.isEmpty() ? List.of() : exchange.headers("X-Forwarded-For");
         // Each proxy appends the address that it saw. Read from the end, because a client can forge the earlier
@@ -36,22 +36,22 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
         for (int i = via.size() - 1; i >= 0 && isProxy(client); i--) {
             client = via.get(i);
         }
-        return network(client);
+        return toClientKey(client);
     }
 
     private boolean isProxy(String ip) {
-        InetAddress address = AddressRange.parseLiteral(withoutScope(ip));
+        InetAddress address = AddressRange.parseLiteral(stripScope(ip));
         return address != null && proxies.stream().anyMatch(range -> range.contains(address));
     }
 
-    private static String withoutScope(String ip) {
+    private static String stripScope(String ip) {
         int scope = ip.indexOf('%');
         return (scope < 0 ? ip : ip.substring(0, scope)).replace("[", "").replace("]", "");
     }
 
     /** Returns the part of an address that identifies a client. */
-    static String network(String ip) {
-        String text = withoutScope(ip);
+    static String toClientKey(String ip) {
+        String text = stripScope(ip);
         InetAddress address = AddressRange.parseLiteral(text);
         byte[] bytes = address == null ? new byte[0] : address.getAddress();
         return bytes.length > NETWORK_BYTES ? HexFormat.of().formatHex(Arrays.copyOf(bytes, NETWORK_BYTES)) : text;

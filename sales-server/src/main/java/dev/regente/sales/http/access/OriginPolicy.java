@@ -18,11 +18,11 @@ public record OriginPolicy(RouteContext services) {
     private static final List<String> READ_METHODS = List.of("GET", "HEAD", "OPTIONS");
 
     /** Returns the origins of the nodes of this cluster, as far as they are known. */
-    public List<String> known() {
+    public List<String> listKnownOrigins() {
         Stream<URI> reported = services.log().status().nodes().stream().flatMap(node -> node.http().stream());
         Stream<URI> configured = services.demo().stream().flatMap(demo -> demo.pages().stream());
         return Stream.concat(reported, configured)
-                .flatMap(address -> of(address).stream())
+                .flatMap(address -> toOrigin(address).stream())
                 .distinct()
                 .toList();
     }
@@ -30,7 +30,7 @@ public record OriginPolicy(RouteContext services) {
     /**
      * Returns the origin of an address as browsers write it; empty if it has characters that are unsafe in a header.
      */
-    public static Optional<String> of(URI uri) {
+    public static Optional<String> toOrigin(URI uri) {
         String text = (uri.getScheme() + "://" + uri.getRawAuthority()).toLowerCase(Locale.ROOT);
         return text.matches("https?://[a-z0-9.:\\[\\]-]+")
                 ? Optional.of(text.replaceFirst("^(http://.*):80$|^(https://.*):443$", "$1$2"))
@@ -39,7 +39,7 @@ public record OriginPolicy(RouteContext services) {
 
     /** Returns whether the origin is that of a node; {@code localhost} equals {@code 127.0.0.1}. */
     public boolean isKnown(String origin) {
-        return known().stream()
+        return listKnownOrigins().stream()
                 .anyMatch(own -> own.equals(origin) || own.equals(origin.replace("//localhost:", "//127.0.0.1:")));
     }
 
@@ -47,11 +47,11 @@ public record OriginPolicy(RouteContext services) {
      * Refuses a write request from a page of another site. Requests without {@code Origin} come from programs and are
      * allowed.
      *
-     * @throws Problem 403
+     * @throws Problem with status 403 if the request is refused
      */
     public void check(Exchange exchange) {
         if (services.demo().isPresent()) {
-            checkIsLocal(hostName(exchange.header("Host")));
+            checkIsLocal(extractHostName(exchange.header("Host")));
         }
         String origin = exchange.header("Origin");
         if (origin == null
@@ -68,7 +68,10 @@ public record OriginPolicy(RouteContext services) {
                         + " the nodes with it as --advertise");
     }
 
-    /** Refuses other host names, which protects the demo controls against DNS rebinding. */
+    /**
+     * Refuses host names other than those of the loopback interface. This protects the demo controls against DNS
+     * rebinding.
+     */
     private static void checkIsLocal(String host) {
         if (!isLocal(host)) {
             throw Problem.of(
@@ -86,20 +89,20 @@ public record OriginPolicy(RouteContext services) {
     private static boolean isSameOrigin(String origin, Exchange exchange) {
         String authority = origin.replaceFirst("^https?://", "");
         boolean reliable =
-                origin.startsWith("https://") || isLiteral(hostName(authority)) || authority.indexOf('.') < 0;
+                origin.startsWith("https://") || isIpLiteral(extractHostName(authority)) || authority.indexOf('.') < 0;
         return reliable && !authority.equals(origin) && authority.equalsIgnoreCase(exchange.header("Host"));
     }
 
     private static boolean isLocal(String host) {
-        return host.equals("localhost") || (host.startsWith("127.") && isLiteral(host)) || host.equals("[::1]");
+        return host.equals("localhost") || (host.startsWith("127.") && isIpLiteral(host)) || host.equals("[::1]");
     }
 
-    private static boolean isLiteral(String host) {
+    private static boolean isIpLiteral(String host) {
         return host.startsWith("[") || host.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     }
 
-    /** Returns the host in {@code host:port}; empty for null. */
-    private static String hostName(String authority) {
+    /** Returns the host in {@code host:port}, or an empty string if {@code authority} is null. */
+    private static String extractHostName(String authority) {
         return authority == null ? "" : authority.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]*$", "");
     }
 }

@@ -43,7 +43,7 @@ public final class PasswordHasher implements AutoCloseable {
     }
 
     /** Throws if a password is too short or too long. */
-    public static void check(String password) {
+    public static void checkLength(String password) {
         int bytes = password.getBytes(StandardCharsets.UTF_8).length;
         if (bytes < MIN_BYTES || bytes > MAX_BYTES) {
             throw new InvalidInput(
@@ -55,7 +55,7 @@ public final class PasswordHasher implements AutoCloseable {
 
     /** Hashes a password on the calling thread, for commands and start-up. */
     public static String hashBlocking(int cost, String password) {
-        check(password);
+        checkLength(password);
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         return new String(BCrypt.withDefaults().hash(cost, bytes), StandardCharsets.UTF_8);
     }

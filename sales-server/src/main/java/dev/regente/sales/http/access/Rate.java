@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 /**
  * A rate limit: {@code perSecond} events a second on average, and up to {@code burst} at once after a pause.
  *
- * @param burst at least 1
+ * @param burst the number of events that are allowed at once, at least 1
  */
 public record Rate(double perSecond, int burst) {
     private static final Pattern FORM = Pattern.compile("([1-9][0-9]{0,6})/(s|m)(?::([1-9][0-9]{0,6}))?");
@@ -19,8 +19,8 @@ public record Rate(double perSecond, int burst) {
     }
 
     /**
-     * Parses {@code 20/s} or {@code 300/m}, optionally followed by a burst, such as {@code :200}; by default it is
-     * twice the number.
+     * Parses {@code 20/s} or {@code 300/m}, optionally followed by a burst, such as {@code :200}; the default burst is
+     * twice the number before the slash.
      *
      * @throws IllegalArgumentException with a one-line message, if the text is invalid
      */
@@ -34,7 +34,8 @@ public record Rate(double perSecond, int burst) {
         return new Rate(form.group(2).equals("s") ? count : count / 60.0, burst);
     }
 
-    long gapNanos() {
+    /** Returns the average time between two events at this rate. */
+    long intervalNanos() {
         return Math.max(1, Math.round(1e9 / perSecond));
     }
 }

@@ -31,7 +31,7 @@ public final class RateLimiter {
     /**
      * Counts a request.
      *
-     * @throws Problem 429 if there were too many
+     * @throws Problem with status 429 if the client has exceeded a limit
      */
     public void count(Exchange exchange) {
         String path = exchange.path();
@@ -39,24 +39,24 @@ public final class RateLimiter {
             return;
         }
         boolean forwarded = clients.isForwardedByNode(exchange);
-        if (!forwarded && hashesPassword(exchange.method(), path)) {
-            // These count against the address even with a session, because anybody can get a session and the work is
-            // the same.
-            enforce(logins, clients.of(exchange), "login", "to log in from this address");
+        if (!forwarded && requiresPasswordHashing(exchange.method(), path)) {
+            // Requests that hash a password count against the address even if they have a session, because anybody can
+            // get a session and hashing costs the same.
+            enforce(logins, clients.identify(exchange), "login", "to log in from this address");
         }
-        Optional<Value.Bytes> session = exchange.optionalSession();
+        Optional<Value.Bytes> session = exchange.findSession();
         if (session.isPresent() && sessions.isPresent() && sessions.get().contains(session.get())) {
             enforce(sessions, session.get(), "session", "with this session");
         } else if (!forwarded && addresses.isPresent()) {
-            enforce(addresses, clients.of(exchange), "address", "from this address");
+            enforce(addresses, clients.identify(exchange), "address", "from this address");
         }
     }
 
     /**
-     * Returns whether a request hashes a password: a login, new account or new password. Prefixes match trailing
-     * slashes.
+     * Returns whether a request hashes a password: a login, new account or new password. Paths are compared by prefix,
+     * so that a trailing slash does not bypass the limit.
      */
-    private static boolean hashesPassword(String method, String path) {
+    private static boolean requiresPasswordHashing(String method, String path) {
         return method.equals("POST") && (path.startsWith("/api/session") || path.startsWith("/api/users"));
     }
 

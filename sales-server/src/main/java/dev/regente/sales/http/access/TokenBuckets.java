@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 public final class TokenBuckets<K> {
     static final int MAX_CALLERS = 10_000;
 
-    private final long gapNanos;
+    private final long intervalNanos;
     private final long toleranceNanos;
 
     private final Map<K, Long> fullAtNanos = new LinkedHashMap<>(16, 0.75f, true) {
@@ -25,24 +25,27 @@ public final class TokenBuckets<K> {
     };
 
     public TokenBuckets(Rate rate) {
-        gapNanos = rate.gapNanos();
-        toleranceNanos = gapNanos * (rate.burst() - 1L);
+        intervalNanos = rate.intervalNanos();
+        toleranceNanos = intervalNanos * (rate.burst() - 1L);
     }
 
-    /** Counts a request and returns 0; over the limit, counts nothing and returns the nanoseconds to wait. */
+    /**
+     * Counts a request and returns 0 if the caller is within its limit. Otherwise counts nothing, and returns how many
+     * nanoseconds the caller must wait.
+     */
     synchronized long tryAcquire(K caller, long nowNanos) {
         Long known = fullAtNanos.get(caller);
         long untilFull = known == null ? 0 : known - nowNanos;
-        if (untilFull < 0 || untilFull > toleranceNanos + gapNanos) {
-            // The bucket is full, or the clock was set back. In that case callers must not wait for it to reach the old
-            // time again.
+        if (untilFull < 0 || untilFull > toleranceNanos + intervalNanos) {
+            // The bucket is full, or the clock was set back. If the clock was set back, callers must not have to wait
+            // until it reaches the old time again.
             untilFull = 0;
         }
         long wait = untilFull - toleranceNanos;
         if (wait > 0) {
             return wait;
         }
-        fullAtNanos.put(caller, nowNanos + untilFull + gapNanos);
+        fullAtNanos.put(caller, nowNanos + untilFull + intervalNanos);
         return 0;
     }
 
@@ -50,7 +53,7 @@ public final class TokenBuckets<K> {
      * Counts an attempt at the given clock's time.
      *
      * @param what describes the attempts in the error message, such as "failed logins"
-     * @throws Problem 429 if there were too many
+     * @throws Problem with status 429 if the caller has made too many attempts
      */
     public void countAttempt(K caller, Clock clock, String what) {
         long wait = tryAcquire(caller, TimeUnit.MILLISECONDS.toNanos(clock.millis()));
@@ -59,8 +62,9 @@ public final class TokenBuckets<K> {
         }
     }
 
+    /** Undoes the counting of one request of this caller. */
     synchronized void refund(K caller) {
-        fullAtNanos.computeIfPresent(caller, (key, full) -> full - gapNanos);
+        fullAtNanos.computeIfPresent(caller, (key, full) -> full - intervalNanos);
     }
 
     /** Adds a caller with a full bucket, if it is new. */

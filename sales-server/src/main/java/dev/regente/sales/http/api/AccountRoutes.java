@@ -55,12 +55,12 @@ public final class AccountRoutes {
      * check runs on every node that the request passes through, because the coordinator itself may listen on loopback
      * only.
      */
-    public RouteTable.Route withoutSampleLogins(RouteTable.Route route) {
+    public RouteTable.Route rejectSampleLogins(RouteTable.Route route) {
         return services.accounts().sampleLogins()
                 ? route
                 : exchange -> {
                     JsonBody body = JsonBody.of(exchange, "cpf", "password");
-                    if (DemoData.isLogin(Cpf.parse(body.text("cpf")), body.text("password"))) {
+                    if (DemoData.isSampleLogin(Cpf.parse(body.requireText("cpf")), body.requireText("password"))) {
                         throw Problem.of(
                                 403,
                                 "sample-password",
@@ -72,25 +72,28 @@ public final class AccountRoutes {
                 };
     }
 
-    /** {@code POST /api/session {cpf, password}}. */
+    /** {@code POST /api/session {cpf, password}}: checks the password and opens a session. */
     public CompletionStage<Reply> logIn(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "password");
-        Cpf cpf = Cpf.parse(body.text("cpf"));
-        String password = body.text("password");
-        Optional<User> known = services.database().read(view -> view.user(cpf));
+        Cpf cpf = Cpf.parse(body.requireText("cpf"));
+        String password = body.requireText("password");
+        Optional<User> known = services.database().read(view -> view.findUser(cpf));
         // This node's data may be too old to have the account, so read again once it is up to date.
         CompletionStage<Optional<User>> account = known.isPresent()
                 ? CompletableFuture.completedFuture(known)
-                : api.readConfirmed(view -> view.user(cpf));
+                : api.readConfirmed(view -> view.findUser(cpf));
         return account.thenCompose(user -> checkPassword(cpf, user, password)
                 .thenCompose(matched -> openSession(cpf, user.orElseThrow().passwordHash())));
     }
 
-    /** Checks a password. Rejects a locked account before hashing anything, and counts a wrong password in the log. */
+    /**
+     * Checks a password. Rejects a locked account before hashing anything, and records a failed login in the replicated
+     * log.
+     */
     private CompletionStage<Void> checkPassword(Cpf cpf, Optional<User> user, String password) {
         failedLogins.countAttempt(cpf, services.clock(), "failed logins with this CPF");
         checkNotLocked(services.database()
-                .read(view -> view.failures(cpf))
+                .read(view -> view.findLoginFailures(cpf))
                 .map(SalesState.LoginFailures::lockedUntilMillis)
                 .orElse(0L));
         // A closed account must be indistinguishable from a missing one.
@@ -103,25 +106,25 @@ public final class AccountRoutes {
                         return CompletableFuture.completedFuture(null);
                     }
                     if (open.isEmpty()) {
-                        throw wrongLogin();
+                        throw createWrongLoginProblem();
                     }
-                    return api.submit(new Command.NoteFailedLogin(cpf, api.now()), Decision.LoginNoted.class)
+                    return api.submit(new Command.NoteFailedLogin(cpf, api.nowMillis()), Decision.LoginNoted.class)
                             .thenApply(noted -> {
                                 checkNotLocked(noted.lockedUntilMillis());
-                                throw wrongLogin();
+                                throw createWrongLoginProblem();
                             });
                 });
     }
 
-    private static Problem wrongLogin() {
+    private static Problem createWrongLoginProblem() {
         return Problem.of(401, "wrong-login", "the CPF or the password is wrong");
     }
 
     private void checkNotLocked(long lockedUntilMillis) {
-        long left = lockedUntilMillis - api.now();
+        long left = lockedUntilMillis - api.nowMillis();
         if (left > 0) {
             throw Problem.rateLimited(
-                    Decision.Reason.LOCKED.word(), left, "too many wrong passwords: the account is locked");
+                    Decision.Reason.LOCKED.code(), left, "too many wrong passwords: the account is locked");
         }
     }
 
@@ -134,22 +137,22 @@ public final class AccountRoutes {
         byte[] bytes = new byte[TOKEN_BYTES];
         random.nextBytes(bytes);
         String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
-        long now = api.now();
+        long now = api.nowMillis();
         long expires = now + services.sessionTtl().toMillis();
         Session session = new Session(Caller.hash(token), cpf, expires);
         return api.submit(new Command.OpenSession(session, now), Decision.SessionOpened.class)
                 .thenCompose(opened -> {
                     if (opened.user().passwordHash().equals(checkedHash)) {
-                        return CompletableFuture.completedFuture(Reply.ok(Json.object()
+                        return CompletableFuture.completedFuture(Reply.ok(Json.newObject()
                                 .put("token", token)
                                 .put("name", opened.user().name())
-                                .put("role", opened.user().role().word())
+                                .put("role", opened.user().role().code())
                                 .put("cpf", cpf.digits())
-                                .put("expires", Json.time(expires))));
+                                .put("expires", Json.formatTime(expires))));
                     }
                     // The password changed during the login. That ended all existing sessions, so end this one too.
                     return closeSession(session.tokenHash()).thenApply(closed -> {
-                        throw wrongLogin();
+                        throw createWrongLoginProblem();
                     });
                 });
     }
@@ -158,27 +161,34 @@ public final class AccountRoutes {
         return api.submit(new Command.CloseSession(session), Decision.SessionClosed.class);
     }
 
-    /** {@code GET /api/session}: the logged-in user, and the present time in the time zone of dates. */
-    public CompletionStage<Reply> whoAmI(Exchange exchange) {
+    /**
+     * {@code GET /api/session}: returns the logged-in user, and the current time in the time zone that the server uses
+     * for the dates of sales.
+     */
+    public CompletionStage<Reply> getCurrentUser(Exchange exchange) {
         return api.read(
-                exchange, (view, caller) -> Reply.ok(Json.user(caller.user()).put("now", services.now())));
+                exchange,
+                (view, caller) -> Reply.ok(Json.fromUser(caller.user()).put("now", services.formatNow())));
     }
 
-    /** {@code DELETE /api/session}. */
+    /** {@code DELETE /api/session}: ends the caller's session. */
     public CompletionStage<Reply> logOut(Exchange exchange) {
         return api.authenticate(exchange)
                 .thenCompose(caller -> closeSession(caller.session()))
-                .thenApply(closed -> Reply.ok(Json.object().put("closed", true)));
+                .thenApply(closed -> Reply.ok(Json.newObject().put("closed", true)));
     }
 
     // ---- passwords
 
-    /** {@code POST /api/session/password {current, password}}: changes the caller's password, ends other sessions. */
+    /**
+     * {@code POST /api/session/password {current, password}}: changes the caller's password and ends the caller's other
+     * sessions.
+     */
     public CompletionStage<Reply> changePassword(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "current", "password");
-        String current = body.text("current");
-        String next = body.text("password");
-        PasswordHasher.check(next);
+        String current = body.requireText("current");
+        String next = body.requireText("password");
+        PasswordHasher.checkLength(next);
         return api.authenticate(exchange).thenCompose(caller -> {
             Cpf cpf = caller.cpf();
             return checkPassword(cpf, Optional.of(caller.user()), current)
@@ -186,11 +196,14 @@ public final class AccountRoutes {
         });
     }
 
-    /** {@code POST /api/users/{cpf}/password {password}}: set by a manager; also unlocks or opens the account. */
+    /**
+     * {@code POST /api/users/{cpf}/password {password}}: lets a manager set a user's password, which also unlocks or
+     * reopens the account.
+     */
     public CompletionStage<Reply> resetPassword(Exchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
-        String next = JsonBody.of(exchange, "password").text("password");
-        PasswordHasher.check(next);
+        String next = JsonBody.of(exchange, "password").requireText("password");
+        PasswordHasher.checkLength(next);
         return api.authenticateManager(exchange, "set another user's password").thenCompose(caller -> {
             checkExists(cpf);
             return setPassword(cpf, next, caller.cpf(), Optional.empty());
@@ -198,8 +211,8 @@ public final class AccountRoutes {
     }
 
     private void checkExists(Cpf cpf) {
-        if (services.database().read(view -> view.user(cpf)).isEmpty()) {
-            throw Problem.of(404, Decision.Reason.UNKNOWN_USER.word(), "no account with this CPF");
+        if (services.database().read(view -> view.findUser(cpf)).isEmpty()) {
+            throw Problem.of(404, Decision.Reason.UNKNOWN_USER.code(), "no account with this CPF");
         }
     }
 
@@ -207,38 +220,40 @@ public final class AccountRoutes {
         return passwords
                 .hash(password)
                 .thenCompose(hash -> api.submit(
-                        new Command.ChangePassword(cpf, hash, by, keep, api.now()), Decision.PasswordChanged.class))
-                .thenApply(changed -> Reply.ok(Json.object().put("changed", true)));
+                        new Command.ChangePassword(cpf, hash, by, keep, api.nowMillis()),
+                        Decision.PasswordChanged.class))
+                .thenApply(changed -> Reply.ok(Json.newObject().put("changed", true)));
     }
 
     // ---- accounts
 
-    /** {@code POST /api/users {cpf, name, birthYear, password, role}}. */
+    /** {@code POST /api/users {cpf, name, birthYear, password, role}}: creates an account. */
     public CompletionStage<Reply> register(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
-        Cpf cpf = Cpf.parse(body.text("cpf"));
+        Cpf cpf = Cpf.parse(body.requireText("cpf"));
         if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
             throw Problem.of(400, "bad-cpf", "the check digits of this CPF are wrong; check it for typing errors");
         }
-        String name = InputValidation.name("name", body.text("name"));
-        int birthYear = InputValidation.birthYear(body.number("birthYear"), services.today());
-        Role role = Role.parse(body.text("role"));
-        String password = body.text("password");
-        PasswordHasher.check(password);
-        return creator(exchange, role)
+        String name = InputValidation.checkName("name", body.requireText("name"));
+        int birthYear = InputValidation.checkBirthYear(body.requireNumber("birthYear"), services.today());
+        Role role = Role.parse(body.requireText("role"));
+        String password = body.requireText("password");
+        PasswordHasher.checkLength(password);
+        return authenticateCreator(exchange, role)
                 .thenCompose(by -> passwords
                         .hash(password)
                         .thenCompose(hash -> api.submit(
-                                new Command.RegisterUser(new User(cpf, name, birthYear, role, hash), by, api.now()),
+                                new Command.RegisterUser(
+                                        new User(cpf, name, birthYear, role, hash), by, api.nowMillis()),
                                 Decision.UserRegistered.class)))
-                .thenApply(registered -> new Reply(201, Json.user(registered.user())));
+                .thenApply(registered -> new Reply(201, Json.fromUser(registered.user())));
     }
 
     /**
      * Returns the user who creates the account; empty for sellers who sign up themselves. Only managers create
      * managers.
      */
-    private CompletionStage<Optional<Cpf>> creator(Exchange exchange, Role role) {
+    private CompletionStage<Optional<Cpf>> authenticateCreator(Exchange exchange, Role role) {
         boolean open = services.accounts().openRegistration();
         if (role == Role.SELLER && exchange.header("Authorization") == null) {
             if (!open) {
@@ -259,25 +274,27 @@ public final class AccountRoutes {
      * {@code POST /api/users/{cpf}/close}: ends the user's sessions and refuses logins until a manager sets a new
      * password.
      */
-    public CompletionStage<Reply> close(Exchange exchange) {
+    public CompletionStage<Reply> closeAccount(Exchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         return api.authenticateManager(exchange, "close an account")
                 .thenCompose(caller -> {
                     checkExists(cpf);
                     return api.submit(
-                            new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.now()),
+                            new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.nowMillis()),
                             Decision.AccountClosed.class);
                 })
-                .thenApply(closed -> Reply.ok(Json.user(closed.user())));
+                .thenApply(closed -> Reply.ok(Json.fromUser(closed.user())));
     }
 
     /** {@code GET /api/users?role=}: lists accounts, for managers. */
-    public CompletionStage<Reply> list(Exchange exchange) {
+    public CompletionStage<Reply> listAccounts(Exchange exchange) {
         Role role = QueryParameters.of(exchange, "role")
-                .optional("role")
+                .find("role")
                 .map(Role::parse)
                 .orElse(Role.SELLER);
         return api.readAsManager(
-                exchange, "list the accounts", view -> Reply.ok(Json.list("users", view.users(role), Json::user)));
+                exchange,
+                "list the accounts",
+                view -> Reply.ok(Json.createList("users", view.listUsers(role), Json::fromUser)));
     }
 }

@@ -48,19 +48,19 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      */
     public CompletionStage<Reply> record(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "sales", "import", "file");
-        String id = InputValidation.id("id", body.text("id"));
-        List<JsonBody> sales = body.list("sales", Command.RecordBatch.MAX_SALES, FIELDS);
-        Optional<Command.Source> source = body.optionalText("import")
+        String id = InputValidation.checkId("id", body.requireText("id"));
+        List<JsonBody> sales = body.requireList("sales", Command.RecordBatch.MAX_SALES, FIELDS);
+        Optional<Command.Source> source = body.readOptionalText("import")
                 .map(importId -> new Command.Source(
-                        InputValidation.id("import", importId),
-                        InputValidation.optional(
-                                "file", body.optionalText("file").orElse(""), InputValidation.MAX_NAME)));
+                        InputValidation.checkId("import", importId),
+                        InputValidation.checkOptional(
+                                "file", body.readOptionalText("file").orElse(""), InputValidation.MAX_NAME)));
         return api.authenticate(exchange).thenCompose(caller -> {
             source.ifPresent(known -> checkMayAddTo(known.id(), caller));
             // While a node runs release 0.1, batches are recorded without their import, which then cannot be voided.
             boolean canBeVoided = source.isPresent()
-                    && api.voterUnableToRead(CommandCodec.RETURNS).isEmpty();
-            Command.RecordBatch batch = batch(id, sales, caller, canBeVoided ? source : Optional.empty());
+                    && api.findVoterUnableToRead(CommandCodec.RETURNS).isEmpty();
+            Command.RecordBatch batch = parseBatch(id, sales, caller, canBeVoided ? source : Optional.empty());
             api.checkReadableByAll(batch);
             Value.Bytes payload = CommandCodec.encode(batch);
             if (payload.length() > SalesLog.MAX_PAYLOAD_BYTES) {
@@ -69,37 +69,38 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                         "too-large",
                         "the batch is too large because of its long texts; split it into two batches");
             }
-            return api.submit(payload).thenApply(BatchRoutes::reply);
+            return api.submit(payload).thenApply(BatchRoutes::toReply);
         });
     }
 
     /** Allows only an import's owner and managers to add to it, because its sales are listed and voided together. */
     private void checkMayAddTo(String importId, Caller caller) {
         services.database()
-                .read(view -> view.imported(importId))
+                .read(view -> view.findImport(importId))
                 .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "add to another user's import"));
     }
 
-    private static Reply reply(Decision decision) {
+    private static Reply toReply(Decision decision) {
         if (decision instanceof Decision.Declined declined) {
             throw Problem.of(declined);
         }
         if (decision instanceof Decision.BatchDeclined declined) {
             ArrayNode faults = JsonNodeFactory.instance.arrayNode();
             declined.faults()
-                    .forEach(fault -> faults.add(
-                            fault(fault.place(), fault.sale(), fault.reason().word(), fault.detail())));
+                    .forEach(fault -> faults.add(toFaultJson(
+                            fault.place(), fault.sale(), fault.reason().code(), fault.detail())));
             throw Problem.withFaults(
                     409,
                     "batch-declined",
                     faults,
-                    "nothing was recorded, because some sales were declined; the field faults lists them");
+                    "nothing was recorded, because some sales were declined; the field 'faults' lists them");
         }
         Decision.BatchRecorded recorded = (Decision.BatchRecorded) decision;
-        return Reply.recorded(recorded.repeat(), json(recorded.id(), recorded.recorded(), recorded.repeated()));
+        return Reply.createdOrRepeated(
+                recorded.repeat(), toJson(recorded.id(), recorded.recorded(), recorded.repeated()));
     }
 
-    private Command.RecordBatch batch(
+    private Command.RecordBatch parseBatch(
             String id, List<JsonBody> bodies, Caller caller, Optional<Command.Source> source) {
         LocalDate today = services.today();
         ArrayNode faults = JsonNodeFactory.instance.arrayNode();
@@ -108,10 +109,13 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             JsonBody body = bodies.get(place);
             try {
                 sales.add(SaleRoutes.parseSale(
-                        body, InputValidation.id("id", body.text("id")), seller(body, caller), today));
+                        body,
+                        InputValidation.checkId("id", body.requireText("id")),
+                        resolveSeller(body, caller),
+                        today));
             } catch (InvalidInput | Problem e) {
                 Problem problem = e instanceof InvalidInput refused ? Problem.of(refused) : (Problem) e;
-                faults.add(fault(place, body.idOrEmpty(), problem.reason(), problem.getMessage()));
+                faults.add(toFaultJson(place, body.idOrEmpty(), problem.reason(), problem.getMessage()));
             }
         }
         if (!faults.isEmpty()) {
@@ -119,13 +123,13 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                     400,
                     "bad-batch",
                     faults,
-                    "nothing was recorded, because some sales are invalid; the field faults lists them");
+                    "nothing was recorded, because some sales are invalid; the field 'faults' lists them");
         }
-        return new Command.RecordBatch(id, contentHash(sales), sales, today, caller.cpf(), api.now(), source);
+        return new Command.RecordBatch(id, hashContent(sales), sales, today, caller.cpf(), api.nowMillis(), source);
     }
 
-    private static Cpf seller(JsonBody body, Caller caller) {
-        return body.optionalText("seller").map(Cpf::parse).orElseGet(() -> {
+    private static Cpf resolveSeller(JsonBody body, Caller caller) {
+        return body.readOptionalText("seller").map(Cpf::parse).orElseGet(() -> {
             if (caller.user().role() != Role.SELLER) {
                 throw Problem.of(400, "missing-field", "the field seller is missing");
             }
@@ -137,7 +141,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
      * Hashes the content that a retry must share with the original request. Dates that the client did not send are
      * excluded.
      */
-    private static Value.Bytes contentHash(List<Sale> sales) {
+    private static Value.Bytes hashContent(List<Sale> sales) {
         StringBuilder text = new StringBuilder();
         for (Sale sale : sales) {
             // A line break is a safe separator, because fields cannot contain control characters.
@@ -160,19 +164,19 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         return Caller.hash(text.toString());
     }
 
-    /** {@code GET /api/batches/{id}}: whether a batch was recorded. */
+    /** {@code GET /api/batches/{id}}: tells the client whether a batch was recorded. */
     public CompletionStage<Reply> find(Exchange exchange) {
-        return api.read(exchange, (view, caller) -> view.batch(exchange.pathParam("id"))
-                .map(batch -> Reply.ok(json(batch.id(), batch.recorded(), batch.repeated())))
+        return api.read(exchange, (view, caller) -> view.findBatch(exchange.pathParam("id"))
+                .map(batch -> Reply.ok(toJson(batch.id(), batch.recorded(), batch.repeated())))
                 .orElseThrow(() -> Problem.of(404, "unknown-batch", "there is no such batch")));
     }
 
-    private static ObjectNode json(String id, int recorded, int repeated) {
-        return Json.object().put("id", id).put("recorded", recorded).put("repeated", repeated);
+    private static ObjectNode toJson(String id, int recorded, int repeated) {
+        return Json.newObject().put("id", id).put("recorded", recorded).put("repeated", repeated);
     }
 
-    private static ObjectNode fault(int place, String sale, String reason, String detail) {
-        return Json.object()
+    private static ObjectNode toFaultJson(int place, String sale, String reason, String detail) {
+        return Json.newObject()
                 .put("place", place)
                 .put("id", sale)
                 .put("reason", reason)
@@ -182,42 +186,46 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     // ---- imports
 
     /** {@code GET /api/imports}: lists imports, the latest first, for managers. */
-    public CompletionStage<Reply> imports(Exchange exchange) {
+    public CompletionStage<Reply> listImports(Exchange exchange) {
         QueryParameters.of(exchange);
         return api.readAsManager(
                 exchange,
                 "list the imports",
-                view -> Reply.ok(Json.list("imports", view.imports(MAX_IMPORTS), BatchRoutes::json)));
+                view -> Reply.ok(Json.createList("imports", view.listImports(MAX_IMPORTS), BatchRoutes::toJson)));
     }
 
-    /** {@code GET /api/imports/{id}}. */
+    /** {@code GET /api/imports/{id}}: returns an import and its total. */
     public CompletionStage<Reply> findImport(Exchange exchange) {
         String id = exchange.pathParam("id");
         return api.read(exchange, (view, caller) -> {
             var found =
-                    view.imported(id).orElseThrow(() -> Problem.of(404, "unknown-import", "there is no such import"));
+                    view.findImport(id).orElseThrow(() -> Problem.of(404, "unknown-import", "there is no such import"));
             caller.requireOwnerOrManager(found.by(), "see another user's import");
-            return Reply.ok(json(new SalesView.ImportTotal(found, view.ofImport(id))));
+            return Reply.ok(toJson(new SalesView.ImportTotal(found, view.sumImport(id))));
         });
     }
 
-    /** {@code POST /api/imports/{id}/void {reason}}: voids some of its sales; repeat it while there are more. */
+    /**
+     * {@code POST /api/imports/{id}/void {reason}}: voids the next sales of an import. The client repeats the request
+     * as long as the response has {@code more: true}.
+     */
     public CompletionStage<Reply> voidImport(Exchange exchange) {
         return changeImport(exchange, Command.VoidImport::new);
     }
 
     /**
      * {@code POST /api/imports/{id}/restore {reason, alike}}: restores the next sales of a voided import. If the same
-     * sales were imported again in the meantime, the request must set {@code alike}.
+     * sales were imported again in the meantime, the request must set {@code alike} to confirm that it wants them
+     * counted twice.
      */
     public CompletionStage<Reply> restoreImport(Exchange exchange) {
         String id = exchange.pathParam("id");
-        boolean alike = JsonBody.of(exchange, "reason", "alike").flag("alike");
+        boolean alike = JsonBody.of(exchange, "reason", "alike").readFlag("alike");
         return api.readAsManager(
                         exchange,
                         "void or restore an import",
                         view -> !alike
-                                && view.imported(id)
+                                && view.findImport(id)
                                         .flatMap(SalesState.Import::voided)
                                         .filter(voided -> view.isRecordedAgain(id, voided))
                                         .isPresent())
@@ -234,26 +242,26 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     private CompletionStage<Reply> changeImport(Exchange exchange, BiFunction<String, Sale.Voiding, Command> command) {
-        String id = InputValidation.id("id", exchange.pathParam("id"));
-        String reason =
-                InputValidation.reason(JsonBody.of(exchange, "reason", "alike").text("reason"));
+        String id = InputValidation.checkId("id", exchange.pathParam("id"));
+        String reason = InputValidation.checkReason(
+                JsonBody.of(exchange, "reason", "alike").requireText("reason"));
         return api.authenticateManager(exchange, "void or restore an import")
                 .thenCompose(caller -> api.submit(
-                        command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
+                        command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.nowMillis())),
                         Decision.ImportChanged.class))
-                .thenApply(done -> Reply.ok(Json.object()
+                .thenApply(done -> Reply.ok(Json.newObject()
                         .put("id", done.source())
                         .put("changed", done.changed())
                         .put("more", done.more())));
     }
 
-    private static ObjectNode json(SalesView.ImportTotal each) {
-        ObjectNode answer = Json.object()
+    private static ObjectNode toJson(SalesView.ImportTotal each) {
+        ObjectNode answer = Json.newObject()
                 .put("id", each.imported().id())
                 .put("file", each.imported().file())
                 .put("by", each.imported().by().digits())
-                .put("at", Json.time(each.imported().atMillis()));
-        Json.total(answer, each.total());
-        return Json.voided(answer, each.imported().voided());
+                .put("at", Json.formatTime(each.imported().atMillis()));
+        Json.addTotal(answer, each.total());
+        return Json.addVoiding(answer, each.imported().voided());
     }
 }

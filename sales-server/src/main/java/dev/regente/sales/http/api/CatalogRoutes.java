@@ -15,46 +15,48 @@ import java.util.concurrent.CompletionStage;
 /** Routes for chains and stores. */
 public record CatalogRoutes(SalesGateway api) {
 
-    /** {@code GET /api/chains}. */
-    public CompletionStage<Reply> chains(Exchange exchange) {
-        return api.read(exchange, (view, caller) -> Reply.ok(Json.list("chains", view.chains(), Json::chain)));
+    /** {@code GET /api/chains}: lists all chains. */
+    public CompletionStage<Reply> listChains(Exchange exchange) {
+        return api.read(
+                exchange, (view, caller) -> Reply.ok(Json.createList("chains", view.listChains(), Json::fromChain)));
     }
 
-    /** {@code GET /api/stores}. */
-    public CompletionStage<Reply> stores(Exchange exchange) {
-        return api.read(exchange, (view, caller) -> Reply.ok(Json.list("stores", view.stores(), Json::store)));
+    /** {@code GET /api/stores}: lists all stores. */
+    public CompletionStage<Reply> listStores(Exchange exchange) {
+        return api.read(
+                exchange, (view, caller) -> Reply.ok(Json.createList("stores", view.listStores(), Json::fromStore)));
     }
 
-    /** {@code POST /api/chains {id?, name}}. */
+    /** {@code POST /api/chains {id?, name}}: adds a chain. */
     public CompletionStage<Reply> addChain(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "name");
-        Chain chain = new Chain(id(body), InputValidation.name("name", body.text("name")));
+        Chain chain = new Chain(parseOrGenerateId(body), InputValidation.checkName("name", body.requireText("name")));
         return api.authenticateManager(exchange, "add a chain")
-                .thenCompose(caller ->
-                        api.submit(new Command.AddChain(chain, caller.cpf(), api.now()), Decision.ChainAdded.class))
-                .thenApply(added -> Reply.recorded(added.repeat(), Json.chain(added.chain())));
+                .thenCompose(caller -> api.submit(
+                        new Command.AddChain(chain, caller.cpf(), api.nowMillis()), Decision.ChainAdded.class))
+                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), Json.fromChain(added.chain())));
     }
 
-    /** {@code POST /api/stores {id?, name, cnpj, chain}}. */
+    /** {@code POST /api/stores {id?, name, cnpj, chain}}: adds a store. */
     public CompletionStage<Reply> addStore(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "name", "cnpj", "chain");
         Store store = new Store(
-                id(body),
-                InputValidation.name("name", body.text("name")),
-                InputValidation.cnpj(body.text("cnpj")),
-                InputValidation.id("chain", body.text("chain")));
+                parseOrGenerateId(body),
+                InputValidation.checkName("name", body.requireText("name")),
+                InputValidation.parseCnpj(body.requireText("cnpj")),
+                InputValidation.checkId("chain", body.requireText("chain")));
         return api.authenticateManager(exchange, "add a store")
-                .thenCompose(caller ->
-                        api.submit(new Command.AddStore(store, caller.cpf(), api.now()), Decision.StoreAdded.class))
-                .thenApply(added -> Reply.recorded(added.repeat(), Json.store(added.store())));
+                .thenCompose(caller -> api.submit(
+                        new Command.AddStore(store, caller.cpf(), api.nowMillis()), Decision.StoreAdded.class))
+                .thenApply(added -> Reply.createdOrRepeated(added.repeat(), Json.fromStore(added.store())));
     }
 
     /**
-     * Returns the client's id, which makes retries safe. Without one, generates a random id, so each request adds a new
-     * object.
+     * Returns the id that the client sent, which makes retries safe. If the client sent none, this method generates a
+     * random id, so each request adds a new object.
      */
-    private static String id(JsonBody body) {
-        return InputValidation.id(
-                "id", body.optionalText("id").orElseGet(() -> UUID.randomUUID().toString()));
+    private static String parseOrGenerateId(JsonBody body) {
+        return InputValidation.checkId("id", body.readOptionalText("id").orElseGet(() -> UUID.randomUUID()
+                .toString()));
     }
 }

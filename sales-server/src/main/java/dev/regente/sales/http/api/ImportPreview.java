@@ -30,11 +30,11 @@ final class ImportPreview {
     private ImportPreview() {}
 
     static ObjectNode describe(UnusableFile e) {
-        ObjectNode problem = Json.object().put("reason", e.reason()).put("messageKey", e.messageKey());
+        ObjectNode problem = Json.newObject().put("reason", e.reason()).put("messageKey", e.messageKey());
         e.arguments().forEach(problem.putArray("values")::add);
         e.headings().forEach(problem.putArray("headings")::add);
         ColumnLabels.all(e.headings()).forEach(problem.putArray("labels")::add);
-        ObjectNode answer = Json.object().set("unusable", problem);
+        ObjectNode answer = Json.newObject().set("unusable", problem);
         addQuestions(answer, e.questions());
         return answer;
     }
@@ -63,12 +63,15 @@ final class ImportPreview {
 
     static ObjectNode describe(ParsedFile found, PreviewOptions options) throws IOException {
         FileSummary summary = found.summary();
-        ObjectNode answer = sum(Json.object(), summary.all());
-        answer.set("returns", sum(Json.object(), summary.returns()));
+        ObjectNode answer = addSum(Json.newObject(), summary.all());
+        answer.set("returns", addSum(Json.newObject(), summary.returns()));
         ArrayNode stores = answer.putArray("stores");
         summary.stores()
-                .forEach((id, total) -> stores.add(sum(
-                        Json.object().put("id", id).put("name", found.catalog().storeName(id)), total)));
+                .forEach((id, total) -> stores.add(addSum(
+                        Json.newObject()
+                                .put("id", id)
+                                .put("name", found.catalog().storeName(id)),
+                        total)));
         Columns columns = found.file().columns();
         ArrayNode headings = answer.putArray("columns");
         for (int i = 0; i < columns.width(); i++) {
@@ -111,14 +114,14 @@ final class ImportPreview {
         return answer;
     }
 
-    private static ObjectNode sum(ObjectNode object, FileSummary.Sum sum) {
+    private static ObjectNode addSum(ObjectNode object, FileSummary.Sum sum) {
         object.put("sales", sum.count()).put("total", sum.total().toPlainString());
         return sum.count() == 0
                 ? object
                 : object.put("from", sum.from().toString()).put("to", sum.to().toString());
     }
 
-    /** Adds the sales that are not recorded yet, as {@code POST /api/batches} accepts them. */
+    /** Adds the sales that are not recorded yet, in the form that {@code POST /api/batches} accepts. */
     private static void addBatches(ObjectNode answer, ParsedFile found, PreviewOptions options) throws IOException {
         DuplicateFinder duplicates = found.summary().duplicates();
         List<SaleRow> rows = new ArrayList<>();

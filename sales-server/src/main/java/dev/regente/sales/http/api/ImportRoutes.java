@@ -77,9 +77,9 @@ public final class ImportRoutes {
     /**
      * {@code POST
      * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
-     * the file as body. {@code columns} is a JSON object with other names for headings, and an empty name for a column
-     * to ignore. {@code answers} is a JSON array of {@link Answers}. {@code ids=same} says that an id of the file means
-     * the same sale as in other files. {@code total} is the sum that the file must have.
+     * the file as body. {@code columns} is a JSON object that maps headings of the file to new names; an empty name
+     * means that the column is ignored. {@code answers} is a JSON array of {@link Answers}. {@code ids=same} says that
+     * equal ids in this file and in other files denote the same sale. {@code total} is the sum that the file must have.
      */
     public CompletionStage<Reply> preview(Exchange exchange) {
         PreviewOptions options = parseOptions(QueryParameters.of(
@@ -96,7 +96,7 @@ public final class ImportRoutes {
                 "alike",
                 "ids",
                 "total"));
-        CompletionStage<Uploader> uploader = api.read(exchange, ImportRoutes::uploader);
+        CompletionStage<Uploader> uploader = api.read(exchange, ImportRoutes::loadUploader);
         // Refuse at once instead of queueing, so that waiting files do not fill the heap.
         if (!parserPermit.tryAcquire()) {
             throw Problem.retryLater(429, "busy", 2, "another file is being read; try again in a moment");
@@ -108,13 +108,13 @@ public final class ImportRoutes {
     /** The stores and sellers that the uploading user may record sales for, and whether that user is a manager. */
     private record Uploader(Catalog catalog, boolean isManager) {}
 
-    private static Uploader uploader(SalesView view, Caller caller) {
-        List<Place> stores = view.stores().stream()
+    private static Uploader loadUploader(SalesView view, Caller caller) {
+        List<Place> stores = view.listStores().stream()
                 .map(store -> new Place(store.id(), store.name()))
                 .toList();
         List<Place> sellers = !caller.isManager()
                 ? List.of()
-                : view.users(Role.SELLER).stream()
+                : view.listUsers(Role.SELLER).stream()
                         .filter(user -> !user.isClosed())
                         .map(user -> new Place(user.cpf().digits(), user.name()))
                         .toList();
@@ -125,18 +125,18 @@ public final class ImportRoutes {
     private CompletionStage<Reply> preview(Exchange exchange, PreviewOptions options, Uploader uploader) {
         Limits limits = Limits.ofUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
-                        () -> unchecked(() -> read(FileContent.of(exchange.body(), limits), options, uploader)),
+                        () -> runUnchecked(() -> parseFile(FileContent.of(exchange.body(), limits), options, uploader)),
                         workers)
                 .thenCompose(found -> api.read(
                         exchange,
-                        (view, caller) -> unchecked(
+                        (view, caller) -> runUnchecked(
                                 () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
-                .thenApplyAsync(found -> Reply.ok(unchecked(() -> ImportPreview.describe(found, options))), workers)
+                .thenApplyAsync(found -> Reply.ok(runUnchecked(() -> ImportPreview.describe(found, options))), workers)
                 .exceptionally(failure -> {
-                    if (Problem.cause(failure) instanceof UnusableFile unusable) {
+                    if (Problem.unwrapCause(failure) instanceof UnusableFile unusable) {
                         return Reply.ok(ImportPreview.describe(unusable));
                     }
-                    throw new CompletionException(Problem.cause(failure));
+                    throw new CompletionException(Problem.unwrapCause(failure));
                 });
     }
 
@@ -144,7 +144,7 @@ public final class ImportRoutes {
         T run() throws IOException;
     }
 
-    private static <T> T unchecked(FileStep<T> step) {
+    private static <T> T runUnchecked(FileStep<T> step) {
         try {
             return step.run();
         } catch (UnusableFile e) {
@@ -156,7 +156,7 @@ public final class ImportRoutes {
 
     private PreviewOptions parseOptions(QueryParameters query) {
         Map<String, String> newNames = new HashMap<>();
-        query.optional("columns").ifPresent(text -> {
+        query.find("columns").ifPresent(text -> {
             JsonNode names = JsonBody.parse(text.getBytes(StandardCharsets.UTF_8));
             names.properties()
                     .forEach(name -> newNames.put(name.getKey(), name.getValue().asText()));
@@ -165,38 +165,38 @@ public final class ImportRoutes {
             throw Problem.of(
                     400, "bad-columns", "the parameter columns may name at most " + MAX_NEW_NAMES + " columns");
         }
-        Answers answers = query.optional("answers").map(ImportRoutes::answers).orElse(Answers.NONE);
+        Answers answers = query.find("answers").map(ImportRoutes::parseAnswers).orElse(Answers.NONE);
         try {
             return new PreviewOptions(
                     new ImportOptions(
-                            query.optional("sheet").orElse(null),
-                            query.optional("encoding").map(Charset::forName).orElse(null),
-                            query.either("order", "day-first", "month-first")
+                            query.find("sheet").orElse(null),
+                            query.find("encoding").map(Charset::forName).orElse(null),
+                            query.parseEither("order", "day-first", "month-first")
                                     .map(dayFirst ->
                                             dayFirst ? ParsedDate.Order.DAY_FIRST : ParsedDate.Order.MONTH_FIRST)
                                     .orElse(null),
-                            query.id("store").orElse(null),
-                            query.optional("seller")
+                            query.parseId("store").orElse(null),
+                            query.find("seller")
                                     .map(cpf -> Cpf.parse(cpf).digits())
                                     .orElse(null),
-                            query.optional("zone").map(ZoneId::of).orElse(services.zone()),
+                            query.find("zone").map(ZoneId::of).orElse(services.zone()),
                             newNames,
                             answers),
-                    InputValidation.optional("file", query.optional("file").orElse(""), InputValidation.MAX_NAME),
-                    query.optional("alike").filter("true"::equals).isPresent(),
-                    query.optional("ids").filter("same"::equals).isPresent(),
-                    query.optional("total").map(ImportRoutes::total).orElse(null));
+                    InputValidation.checkOptional("file", query.find("file").orElse(""), InputValidation.MAX_NAME),
+                    query.find("alike").filter("true"::equals).isPresent(),
+                    query.find("ids").filter("same"::equals).isPresent(),
+                    query.find("total").map(ImportRoutes::parseTotal).orElse(null));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw Problem.of(400, "bad-parameter", "the encoding or the time zone is unknown");
         }
     }
 
-    private static BigDecimal total(String text) {
+    private static BigDecimal parseTotal(String text) {
         return Money.parse(text, Money.Decimals.UNKNOWN)
                 .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total must be an amount like 1234.50"));
     }
 
-    private static Answers answers(String text) {
+    private static Answers parseAnswers(String text) {
         try {
             List<String> texts = new ArrayList<>();
             JsonNode list = JsonBody.JSON.readTree(text);
@@ -213,7 +213,7 @@ public final class ImportRoutes {
         }
     }
 
-    private ParsedFile read(FileContent content, PreviewOptions options, Uploader uploader) throws IOException {
+    private ParsedFile parseFile(FileContent content, PreviewOptions options, Uploader uploader) throws IOException {
         SalesFile file = SalesFile.open(content, options.reading(), uploader.catalog());
         FileSummary summary = file.check(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
         file.requireAnswers();

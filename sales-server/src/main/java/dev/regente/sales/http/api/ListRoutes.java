@@ -45,27 +45,30 @@ public final class ListRoutes {
         this.threads = threads;
     }
 
-    /** {@code GET /api/sales?from=&to=&seller=&store=&chain=&voided=&limit=&after=}. */
-    public CompletionStage<Reply> sales(Exchange exchange) {
+    /** {@code GET /api/sales?from=&to=&seller=&store=&chain=&voided=&limit=&after=}: returns one page of sales. */
+    public CompletionStage<Reply> listSales(Exchange exchange) {
         QueryParameters query =
                 QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "limit", "after");
-        SaleFilter filter = filter(query);
-        int limit = limit(query);
+        SaleFilter filter = parseFilter(query);
+        int limit = parseLimit(query);
         return api.read(exchange, (view, caller) -> {
-            List<SalesView.ListedSale> page = view.list(visibleTo(caller, filter), limit + 1);
+            List<SalesView.ListedSale> page = view.list(restrictToVisible(caller, filter), limit + 1);
             boolean more = page.size() > limit;
             List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
-            ObjectNode answer = Json.list("sales", shown, listed -> Json.sale(listed.sale()));
-            return Reply.ok(answer.put("next", more ? cursor(shown.get(limit - 1)) : null));
+            ObjectNode answer = Json.createList("sales", shown, listed -> Json.fromSale(listed.sale()));
+            return Reply.ok(answer.put("next", more ? formatCursor(shown.get(limit - 1)) : null));
         });
     }
 
-    /** {@code GET /api/sales.csv?for=spreadsheet}, with the same filters, without pages. */
-    public CompletionStage<Reply> csv(Exchange exchange) {
+    /**
+     * {@code GET /api/sales.csv?for=spreadsheet}: exports all matching sales as one CSV file. It accepts the same
+     * filters as {@code GET /api/sales}.
+     */
+    public CompletionStage<Reply> exportCsv(Exchange exchange) {
         QueryParameters query = QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
-        SaleFilter filter = filter(query);
-        SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
-        CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
+        SaleFilter filter = parseFilter(query);
+        SalesCsv.Form form = query.find("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
+        CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> restrictToVisible(caller, filter));
         if (!exports.tryAcquire()) {
             throw Problem.retryLater(
                     429, "busy", 5, "two exports are already running; try again when one has finished");
@@ -75,19 +78,22 @@ public final class ListRoutes {
                 .thenApply(written -> null);
     }
 
-    /** {@code GET /api/audit?before=&limit=}: the audit trail, the latest entry first, for managers. */
-    public CompletionStage<Reply> audit(Exchange exchange) {
+    /**
+     * {@code GET /api/audit?before=&limit=}: returns the audit trail, the latest entry first. Only managers may read
+     * it.
+     */
+    public CompletionStage<Reply> listAudit(Exchange exchange) {
         QueryParameters query = QueryParameters.of(exchange, "before", "limit");
-        long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
-        int limit = limit(query);
+        long before = query.parseNumber("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = parseLimit(query);
         return api.readAsManager(exchange, "read the audit trail", view -> {
-            var lines = view.audit(before, limit);
+            var lines = view.listAudit(before, limit);
             Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
-            return Reply.ok(Json.list("audit", lines, Json::audit).put("next", next));
+            return Reply.ok(Json.createList("audit", lines, Json::fromAudit).put("next", next));
         });
     }
 
-    private static SaleFilter visibleTo(Caller caller, SaleFilter filter) {
+    private static SaleFilter restrictToVisible(Caller caller, SaleFilter filter) {
         if (caller.isManager()) {
             return filter;
         }
@@ -101,17 +107,17 @@ public final class ListRoutes {
                 filter.after());
     }
 
-    private static SaleFilter filter(QueryParameters query) {
+    private static SaleFilter parseFilter(QueryParameters query) {
         return new SaleFilter(
-                query.period(),
-                query.optional("seller").map(Cpf::parse),
-                query.id("store"),
-                query.id("chain"),
-                query.either("voided", "true", "false"),
-                query.optional("after").map(ListRoutes::parseCursor));
+                query.parsePeriod(),
+                query.find("seller").map(Cpf::parse),
+                query.parseId("store"),
+                query.parseId("chain"),
+                query.parseEither("voided", "true", "false"),
+                query.find("after").map(ListRoutes::parseCursor));
     }
 
-    private static String cursor(SalesView.ListedSale listed) {
+    private static String formatCursor(SalesView.ListedSale listed) {
         return listed.sale().date() + "." + listed.seq();
     }
 
@@ -119,12 +125,14 @@ public final class ListRoutes {
         Matcher form = CURSOR.matcher(cursor);
         if (!form.matches()) {
             throw Problem.of(
-                    400, "bad-after", "the parameter after must be the value of the field next from the previous page");
+                    400,
+                    "bad-after",
+                    "the parameter 'after' must be the value of the field 'next' from the previous page");
         }
-        return new SaleFilter.Cursor(InputValidation.date("after", form.group(1)), Long.parseLong(form.group(2)));
+        return new SaleFilter.Cursor(InputValidation.parseDate("after", form.group(1)), Long.parseLong(form.group(2)));
     }
 
-    private static int limit(QueryParameters query) {
-        return (int) query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
+    private static int parseLimit(QueryParameters query) {
+        return (int) query.parseNumber("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
     }
 }

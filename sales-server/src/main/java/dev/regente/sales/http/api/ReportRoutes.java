@@ -21,7 +21,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** {@code GET /api/reports/...}: totals for managers. */
+/** The routes below {@code /api/reports/}, which give managers totals and rankings of sales. */
 public record ReportRoutes(SalesGateway api) {
     private static final int MAX_SPANS = 4000;
     private static final int MAX_LINES = 100;
@@ -29,18 +29,18 @@ public record ReportRoutes(SalesGateway api) {
     private static final Map<String, SalesView.Scope> FILTERS =
             Map.of("seller", SalesView.Scope.SELLER, "store", SalesView.Scope.STORE, "chain", SalesView.Scope.CHAIN);
 
-    /** The seller, store or chain to which a report is limited, or the whole network; and the period. */
+    /** What a report covers: a period, and either one seller, store or chain, or the whole business. */
     private record Subject(SalesView.Scope of, String id, Period period) {
         /**
          * Parses the subject from the query. {@code filters} are the parameters that the report accepts in addition to
          * the period.
          */
-        static Subject of(Exchange exchange, String... filters) {
+        static Subject parse(Exchange exchange, String... filters) {
             QueryParameters query = QueryParameters.of(
                     exchange,
                     Stream.concat(Stream.of(filters), Stream.of("from", "to")).toArray(String[]::new));
             List<String> given = Stream.of(filters)
-                    .filter(name -> query.optional(name).isPresent())
+                    .filter(name -> query.find(name).isPresent())
                     .toList();
             if (given.size() > 1) {
                 throw Problem.of(
@@ -50,55 +50,59 @@ public record ReportRoutes(SalesGateway api) {
                                 + " the report covers all sales");
             }
             return given.isEmpty()
-                    ? new Subject(SalesView.Scope.NETWORK, "", query.period())
-                    : new Subject(FILTERS.get(given.get(0)), query.text(given.get(0)), query.period());
+                    ? new Subject(SalesView.Scope.NETWORK, "", query.parsePeriod())
+                    : new Subject(FILTERS.get(given.get(0)), query.requireText(given.get(0)), query.parsePeriod());
         }
 
-        /** This subject with the id under which its totals are stored; throws 404 if there is no such subject. */
-        Subject foundIn(SalesView view) {
-            nameOf(view, of, id);
-            return new Subject(of, totalsKey(of, id), period);
+        /**
+         * Returns this subject with the id under which its totals are stored. Fails with status 404 if the seller,
+         * store or chain does not exist.
+         */
+        Subject resolveIn(SalesView view) {
+            requireName(view, of, id);
+            return new Subject(of, toTotalsKey(of, id), period);
         }
     }
 
     /** Returns the routes by their names below {@code /api/reports/}. */
-    public Map<String, CoordinatorRouter.Call> byName() {
+    public Map<String, CoordinatorRouter.Call> createRoutesByName() {
         Map<String, CoordinatorRouter.Call> calls = new LinkedHashMap<>();
-        calls.put("seller", totalOf("cpf", SalesView.Scope.SELLER));
-        calls.put("store", totalOf("store", SalesView.Scope.STORE));
-        calls.put("chain", totalOf("chain", SalesView.Scope.CHAIN));
-        calls.put("network", withTotal((view, all) -> Json.object()));
-        calls.put("best-seller", withTotal(ReportRoutes::bestSellers, "store", "chain"));
-        calls.put("best-store", withTotal((view, all) -> withWinners(view.stores(all.period()))));
-        calls.put("best-chain", withTotal((view, all) -> withWinners(view.chains(all.period()))));
-        calls.put("by-day", exchange -> totalsOverTime(exchange, "days", "date", false));
-        calls.put("by-month", exchange -> totalsOverTime(exchange, "months", "month", true));
-        calls.put("payments", breakdown("payments", SalesView.GroupBy.PAYMENT));
-        calls.put("customers", breakdown("customers", SalesView.GroupBy.CUSTOMER));
+        calls.put("seller", createTotalReport("cpf", SalesView.Scope.SELLER));
+        calls.put("store", createTotalReport("store", SalesView.Scope.STORE));
+        calls.put("chain", createTotalReport("chain", SalesView.Scope.CHAIN));
+        calls.put("network", createReportWithTotal((view, all) -> Json.newObject()));
+        calls.put("best-seller", createReportWithTotal(ReportRoutes::rankSellers, "store", "chain"));
+        calls.put("best-store", createReportWithTotal((view, all) -> toRankingJson(view.stores(all.period()))));
+        calls.put("best-chain", createReportWithTotal((view, all) -> toRankingJson(view.rankChains(all.period()))));
+        calls.put("by-day", exchange -> reportTotalsOverTime(exchange, "days", "date", false));
+        calls.put("by-month", exchange -> reportTotalsOverTime(exchange, "months", "month", true));
+        calls.put("payments", createBreakdownReport("payments", SalesView.GroupBy.PAYMENT));
+        calls.put("customers", createBreakdownReport("customers", SalesView.GroupBy.CUSTOMER));
         return calls;
     }
 
     /** Creates a report of the total of the seller, store or chain that the parameter names. */
-    private CoordinatorRouter.Call totalOf(String parameter, SalesView.Scope of) {
+    private CoordinatorRouter.Call createTotalReport(String parameter, SalesView.Scope of) {
         return exchange -> {
             QueryParameters query = QueryParameters.of(exchange, parameter, "from", "to");
-            String id = query.text(parameter);
-            Period period = query.period();
-            return report(exchange, view -> {
-                ObjectNode answer = Json.object().put(parameter, id).put("name", nameOf(view, of, id));
-                return Json.total(answer, period, view.total(of, totalsKey(of, id), period));
+            String id = query.requireText(parameter);
+            Period period = query.parsePeriod();
+            return runReport(exchange, view -> {
+                ObjectNode answer = Json.newObject().put(parameter, id).put("name", requireName(view, of, id));
+                return Json.addTotal(answer, period, view.total(of, toTotalsKey(of, id), period));
             });
         };
     }
 
     /** Creates a report that consists of the given details and the total of its subject. */
-    private CoordinatorRouter.Call withTotal(BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
+    private CoordinatorRouter.Call createReportWithTotal(
+            BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
         return exchange -> {
-            Subject asked = Subject.of(exchange, filters);
-            return report(exchange, view -> {
-                Subject found = asked.foundIn(view);
+            Subject asked = Subject.parse(exchange, filters);
+            return runReport(exchange, view -> {
+                Subject found = asked.resolveIn(view);
                 SalesView.Total total = view.total(found.of(), found.id(), found.period());
-                return Json.total(details.apply(view, found), found.period(), total);
+                return Json.addTotal(details.apply(view, found), found.period(), total);
             });
         };
     }
@@ -107,21 +111,21 @@ public record ReportRoutes(SalesGateway api) {
      * Creates a report of the 100 highest totals by payment method or by customer. Sales without that field are left
      * out.
      */
-    private CoordinatorRouter.Call breakdown(String list, SalesView.GroupBy by) {
-        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.list(
+    private CoordinatorRouter.Call createBreakdownReport(String list, SalesView.GroupBy by) {
+        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.createList(
                 list,
-                view.totalsBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
-                each -> Json.total(Json.object().put("name", each.name()), each.total()));
-        return withTotal(lines, "seller", "store", "chain");
+                view.sumBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
+                each -> Json.addTotal(Json.newObject().put("name", each.name()), each.total()));
+        return createReportWithTotal(lines, "seller", "store", "chain");
     }
 
-    /** Returns the totals by day or month, of one seller, store or chain or of the whole network. */
-    private CompletionStage<Reply> totalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
-        Subject subject = Subject.of(exchange, "seller", "store", "chain");
-        Period period = byMonth ? wholeMonths(subject.period()) : subject.period();
-        return report(exchange, view -> {
+    /** Returns the totals by day or month, of one seller, store or chain or of the whole business. */
+    private CompletionStage<Reply> reportTotalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
+        Subject subject = Subject.parse(exchange, "seller", "store", "chain");
+        Period period = byMonth ? extendToWholeMonths(subject.period()) : subject.period();
+        return runReport(exchange, view -> {
             List<SalesView.PeriodTotal> found =
-                    view.spans(subject.of(), subject.foundIn(view).id(), period, byMonth);
+                    view.spans(subject.of(), subject.resolveIn(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
                         400,
@@ -131,60 +135,64 @@ public record ReportRoutes(SalesGateway api) {
             }
             long count = 0;
             long cents = 0;
-            ObjectNode answer = Json.object();
+            ObjectNode answer = Json.newObject();
             ArrayNode lines = answer.putArray(list);
             for (SalesView.PeriodTotal spanned : found) {
                 count += spanned.total().count();
                 cents += spanned.total().cents();
-                lines.add(Json.total(Json.object().put(span, spanned.span()), spanned.total()));
+                lines.add(Json.addTotal(Json.newObject().put(span, spanned.span()), spanned.total()));
             }
-            return Json.total(answer, period, new SalesView.Total(count, cents));
+            return Json.addTotal(answer, period, new SalesView.Total(count, cents));
         });
     }
 
-    private static Period wholeMonths(Period period) {
+    private static Period extendToWholeMonths(Period period) {
         LocalDate to = period.to();
         return new Period(period.from().withDayOfMonth(1), to.withDayOfMonth(to.lengthOfMonth()));
     }
 
-    private CompletionStage<Reply> report(Exchange exchange, Function<SalesView, ObjectNode> query) {
+    private CompletionStage<Reply> runReport(Exchange exchange, Function<SalesView, ObjectNode> query) {
         return api.readAsManager(exchange, "see reports", view -> Reply.ok(query.apply(view)));
     }
 
     /** Returns the key under which the totals of a seller, store or chain are stored. */
-    private static String totalsKey(SalesView.Scope of, String id) {
+    private static String toTotalsKey(SalesView.Scope of, String id) {
         return of == SalesView.Scope.SELLER ? Cpf.parse(id).digits() : id;
     }
 
-    /** Returns the name of a report's subject; throws 404 if there is none, as a mistyped id does not mean no sales. */
-    private static String nameOf(SalesView view, SalesView.Scope of, String id) {
+    /**
+     * Returns the name of a seller, store or chain. Fails with status 404 if it does not exist, because a mistyped id
+     * must not look like a total of zero.
+     */
+    private static String requireName(SalesView view, SalesView.Scope of, String id) {
         return switch (of) {
             case NETWORK -> "";
             case CHAIN ->
-                view.chain(id)
+                view.findChain(id)
                         .orElseThrow(() -> Problem.of(404, "unknown-chain", "there is no chain with this id"))
                         .name();
             case STORE ->
-                view.store(id)
+                view.findStore(id)
                         .orElseThrow(() -> Problem.of(404, "unknown-store", "there is no store with this id"))
                         .name();
             case SELLER ->
-                view.user(Cpf.parse(id))
+                view.findUser(Cpf.parse(id))
                         .filter(user -> user.role() == Role.SELLER)
                         .orElseThrow(() -> Problem.of(404, "unknown-user", "there is no seller with this CPF"))
                         .name();
         };
     }
 
-    private static ObjectNode bestSellers(SalesView view, Subject subject) {
-        return withWinners(view.sellers(subject.of(), subject.id(), subject.period()));
+    private static ObjectNode rankSellers(SalesView view, Subject subject) {
+        return toRankingJson(view.sellers(subject.of(), subject.id(), subject.period()));
     }
 
-    /** Returns a ranking, with its winners: the first and all with the same total. */
-    private static ObjectNode withWinners(List<SalesView.RankingRow> ranking) {
+    /** Converts a ranking to JSON, and adds its winners: the first row and all rows with the same total. */
+    private static ObjectNode toRankingJson(List<SalesView.RankingRow> ranking) {
         List<SalesView.RankingRow> winners = ranking.stream()
                 .filter(r -> r.total().cents() == ranking.get(0).total().cents())
                 .toList();
-        return Json.list("winners", winners, Json::ranked).setAll(Json.list("ranking", ranking, Json::ranked));
+        return Json.createList("winners", winners, Json::fromRankingRow)
+                .setAll(Json.createList("ranking", ranking, Json::fromRankingRow));
     }
 }

@@ -27,15 +27,16 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
     };
 
     /**
-     * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}};
-     * the header {@code Idempotency-Key} may contain the id. {@code returned} marks a return: the amount was paid out,
-     * and responses and totals show it as negative. {@code original} is the id of the returned sale, if known.
+     * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}}:
+     * records a sale. The header {@code Idempotency-Key} may contain the id. {@code returned} marks a return: the
+     * amount was paid out, and responses and totals show it as negative. {@code original} is the id of the returned
+     * sale, if known.
      *
      * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
      */
     public CompletionStage<Reply> record(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, FIELDS);
-        String id = saleId(exchange, body);
+        String id = parseSaleId(exchange, body);
         return api.authenticate(exchange)
                 .thenCompose(caller -> {
                     if (caller.user().role() != Role.SELLER) {
@@ -43,71 +44,73 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
                     }
                     LocalDate today = services.today();
                     Sale sale = parseSale(body, id, caller.cpf(), today);
-                    return api.submit(new Command.RecordSale(sale, today, api.now()), Decision.SaleRecorded.class);
+                    return api.submit(
+                            new Command.RecordSale(sale, today, api.nowMillis()), Decision.SaleRecorded.class);
                 })
                 .thenApply(recorded -> {
                     metrics.countSale(recorded.repeat());
-                    return Reply.recorded(recorded.repeat(), Json.sale(recorded.sale()));
+                    return Reply.createdOrRepeated(recorded.repeat(), Json.fromSale(recorded.sale()));
                 });
     }
 
     /** Parses the sale in a request. */
     static Sale parseSale(JsonBody body, String id, Cpf seller, LocalDate today) {
-        Optional<LocalDate> date = body.optionalText("date").map(text -> InputValidation.date("date", text));
-        boolean returned = body.flag("returned");
-        String original = body.optionalText("original").orElse("");
+        Optional<LocalDate> date = body.readOptionalText("date").map(text -> InputValidation.parseDate("date", text));
+        boolean returned = body.readFlag("returned");
+        String original = body.readOptionalText("original").orElse("");
         if (!original.isEmpty() && !returned) {
             throw new InvalidInput(
-                    "original", "the field original is allowed only for a return; also set returned: true");
+                    "original", "the field 'original' is allowed only for a return; also set returned: true");
         }
         return new Sale(
                 id,
                 seller,
-                InputValidation.id("store", body.text("store")),
-                Cents.parse(body.text("amount")),
+                InputValidation.checkId("store", body.requireText("store")),
+                Cents.parse(body.requireText("amount")),
                 date.orElse(today),
                 date.isPresent(),
-                optional(body, "product", InputValidation.MAX_PRODUCT),
-                optional(body, "note", InputValidation.MAX_NOTE),
+                parseOptionalText(body, "product", InputValidation.MAX_PRODUCT),
+                parseOptionalText(body, "note", InputValidation.MAX_NOTE),
                 Optional.empty(),
                 new Sale.Details(
                         returned,
-                        original.isEmpty() ? "" : InputValidation.id("original", original),
-                        optional(body, "payment", MAX_PAYMENT),
-                        optional(body, "customer", InputValidation.MAX_NAME)));
+                        original.isEmpty() ? "" : InputValidation.checkId("original", original),
+                        parseOptionalText(body, "payment", MAX_PAYMENT),
+                        parseOptionalText(body, "customer", InputValidation.MAX_NAME)));
     }
 
-    private static String optional(JsonBody body, String field, int max) {
-        return InputValidation.optional(field, body.optionalText(field).orElse(""), max);
+    private static String parseOptionalText(JsonBody body, String field, int max) {
+        return InputValidation.checkOptional(field, body.readOptionalText(field).orElse(""), max);
     }
 
-    private static String saleId(Exchange exchange, JsonBody body) {
+    private static String parseSaleId(Exchange exchange, JsonBody body) {
         String header = exchange.header("Idempotency-Key");
-        Optional<String> field = body.optionalText("id");
+        Optional<String> field = body.readOptionalText("id");
         if (header != null && field.isPresent() && !field.get().equals(header)) {
             throw Problem.of(400, "two-ids", "the header Idempotency-Key and the field id differ; send one of them");
         }
-        return InputValidation.id("id", header != null ? header : body.text("id"));
+        return InputValidation.checkId("id", header != null ? header : body.requireText("id"));
     }
 
-    /** {@code GET /api/sales/{id}}. Sellers see their own sales, managers all. */
+    /** {@code GET /api/sales/{id}}: returns one sale. Sellers see their own sales, managers all. */
     public CompletionStage<Reply> find(Exchange exchange) {
         return api.read(exchange, (view, caller) -> {
-            Sale sale = view.sale(exchange.pathParam("id"))
-                    .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.word(), "there is no such sale"));
+            Sale sale = view.findSale(exchange.pathParam("id"))
+                    .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.code(), "there is no such sale"));
             caller.requireOwnerOrManager(sale.seller(), "see the sales of other sellers");
-            return Reply.ok(Json.sale(sale));
+            return Reply.ok(Json.fromSale(sale));
         });
     }
 
-    /** {@code POST /api/sales/{id}/void {reason}}. */
+    /** {@code POST /api/sales/{id}/void {reason}}: voids a sale. Only managers may do so. */
     public CompletionStage<Reply> voidSale(Exchange exchange) {
-        String id = InputValidation.id("id", exchange.pathParam("id"));
-        String reason = InputValidation.reason(JsonBody.of(exchange, "reason").text("reason"));
+        String id = InputValidation.checkId("id", exchange.pathParam("id"));
+        String reason =
+                InputValidation.checkReason(JsonBody.of(exchange, "reason").requireText("reason"));
         return api.authenticateManager(exchange, "void a sale")
                 .thenCompose(caller -> api.submit(
-                        new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
+                        new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.nowMillis())),
                         Decision.SaleVoided.class))
-                .thenApply(voided -> Reply.ok(Json.sale(voided.sale())));
+                .thenApply(voided -> Reply.ok(Json.fromSale(voided.sale())));
     }
 }

@@ -29,13 +29,16 @@ final class SalesCsv {
 
     private static final String COLUMNS =
             "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason";
-    private static final String LATER_COLUMNS = ",payment,customer,original";
+    private static final String DETAIL_COLUMNS = ",payment,customer,original";
 
     /** The format of the file. */
     enum Form {
-        /** For programs: commas and decimal points. */
-        PROGRAMS(",", "", COLUMNS, LATER_COLUMNS),
-        /** For spreadsheets with decimal commas, as in Portuguese; they need a byte order mark to read accents. */
+        /** The format for programs, with commas as separators and with decimal points. */
+        PROGRAMS(",", "", COLUMNS, DETAIL_COLUMNS),
+        /**
+         * The format for spreadsheets that use decimal commas, as Portuguese ones do. They need a byte order mark to
+         * read accents.
+         */
         SPREADSHEET(
                 ";",
                 "\uFEFF",
@@ -45,13 +48,13 @@ final class SalesCsv {
         private final String separator;
         private final String byteOrderMark;
         private final String columns;
-        private final String laterColumns;
+        private final String detailColumns;
 
-        Form(String separator, String byteOrderMark, String columns, String laterColumns) {
+        Form(String separator, String byteOrderMark, String columns, String detailColumns) {
             this.separator = separator;
             this.byteOrderMark = byteOrderMark;
             this.columns = columns;
-            this.laterColumns = laterColumns;
+            this.detailColumns = detailColumns;
         }
 
         static Form parse(String name) {
@@ -72,7 +75,7 @@ final class SalesCsv {
      * Whether to add the columns introduced after release 0.1. They are omitted until they can have values, for the
      * sake of old clients.
      */
-    private boolean laterColumns;
+    private boolean detailColumns;
 
     // These maps cache names and stores that were read from the database.
     private final Map<Cpf, String> sellers = new HashMap<>();
@@ -94,7 +97,8 @@ final class SalesCsv {
      */
     static CompletableFuture<Void> write(
             Exchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
-        exchange.header("Content-Disposition", "attachment; filename=sales.csv").begin(200, "text/csv; charset=utf-8");
+        exchange.setHeader("Content-Disposition", "attachment; filename=sales.csv")
+                .beginResponse(200, "text/csv; charset=utf-8");
         SalesCsv csv = new SalesCsv(exchange, data, form, threads);
         if (exchange.isHead()) {
             exchange.write(true, new byte[0]);
@@ -110,7 +114,7 @@ final class SalesCsv {
             StringBuilder text = new StringBuilder();
             List<SalesView.ListedSale> page = data.read(view -> {
                 if (first) {
-                    text.append(header(view));
+                    text.append(formatHeader(view));
                 }
                 List<SalesView.ListedSale> found = view.list(filter, PAGE_SIZE);
                 found.forEach(listed -> appendRow(text, listed.sale(), view));
@@ -134,29 +138,30 @@ final class SalesCsv {
         }
     }
 
-    private String header(SalesView view) {
-        laterColumns = view.layout() > CommandCodec.VERSION;
-        return form.byteOrderMark + form.columns + (laterColumns ? form.laterColumns : "") + "\r\n";
+    private String formatHeader(SalesView view) {
+        detailColumns = view.formatVersion() > CommandCodec.VERSION;
+        return form.byteOrderMark + form.columns + (detailColumns ? form.detailColumns : "") + "\r\n";
     }
 
     private void appendRow(StringBuilder text, Sale sale, SalesView view) {
-        Store store = stores.computeIfAbsent(sale.store(), id -> view.store(id).orElseThrow());
+        Store store =
+                stores.computeIfAbsent(sale.store(), id -> view.findStore(id).orElseThrow());
         List<String> fields = new ArrayList<>(List.of(
                 sale.id(),
                 sale.date().toString(),
                 sale.store(),
                 store.name(),
                 chains.computeIfAbsent(
-                        store.chain(), id -> view.chain(id).map(Chain::name).orElse("")),
+                        store.chain(), id -> view.findChain(id).map(Chain::name).orElse("")),
                 sale.seller().digits(),
                 sellers.computeIfAbsent(
-                        sale.seller(), cpf -> view.user(cpf).map(User::name).orElse("")),
+                        sale.seller(), cpf -> view.findUser(cpf).map(User::name).orElse("")),
                 Cents.format(sale.cents()),
                 sale.product(),
                 sale.note(),
                 sale.voided().isPresent() ? "yes" : "no",
                 sale.voided().map(Sale.Voiding::reason).orElse("")));
-        if (laterColumns) {
+        if (detailColumns) {
             fields.addAll(List.of(
                     sale.details().payment(),
                     sale.details().customer(),
@@ -164,17 +169,17 @@ final class SalesCsv {
         }
         for (int i = 0; i < fields.size(); i++) {
             text.append(i == 0 ? "" : form.separator)
-                    .append(i == AMOUNT_COLUMN ? amount(fields.get(i)) : field(fields.get(i)));
+                    .append(i == AMOUNT_COLUMN ? formatAmount(fields.get(i)) : escapeField(fields.get(i)));
         }
         text.append("\r\n");
     }
 
-    private String field(String text) {
+    private String escapeField(String text) {
         return form == Form.SPREADSHEET ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
     }
 
     /** Formats an amount. It is not escaped, because spreadsheets do not treat a negative number as a formula. */
-    private String amount(String amount) {
+    private String formatAmount(String amount) {
         return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
     }
 }

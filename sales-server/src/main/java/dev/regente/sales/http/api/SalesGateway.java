@@ -24,7 +24,7 @@ import java.util.function.Function;
 
 /**
  * Gives the routes access to the sales system: authenticates callers, reads the state, submits commands to the log.
- * Dependent stages never run on the log's threads, so they may block.
+ * Callbacks that are added to the returned stages never run on the threads of the replicated log, so they may block.
  */
 public final class SalesGateway {
     private final RouteContext services;
@@ -55,26 +55,26 @@ public final class SalesGateway {
         };
     }
 
-    long now() {
+    long nowMillis() {
         return services.clock().millis();
     }
 
     // ---- authentication
 
     /**
-     * Authenticates the caller of a write. If the session is unknown, it may be new, so this looks again once the data
-     * is up to date.
+     * Authenticates the caller of a write. If the session is unknown, it may be new, so this method looks the session
+     * up again once this node's data is up to date.
      */
     CompletionStage<Caller> authenticate(Exchange exchange) {
-        Value.Bytes session = exchange.session();
-        Optional<SalesData.Login> known = database.cachedLogin(session);
+        Value.Bytes session = exchange.requireSession();
+        Optional<SalesData.Login> known = database.findCachedLogin(session);
         if (known.isPresent()) {
-            return CompletableFuture.completedFuture(caller(session, known));
+            return CompletableFuture.completedFuture(validateSession(session, known));
         }
-        return CompletableFuture.supplyAsync(() -> database.login(session), workers)
+        return CompletableFuture.supplyAsync(() -> database.findLogin(session), workers)
                 .thenCompose(login -> login.isPresent()
-                        ? CompletableFuture.completedFuture(caller(session, login))
-                        : readConfirmed(view -> caller(session, view.login(session))));
+                        ? CompletableFuture.completedFuture(validateSession(session, login))
+                        : readConfirmed(view -> validateSession(session, view.findLogin(session))));
     }
 
     /** Authenticates the caller of a write that only managers may make. */
@@ -88,12 +88,12 @@ public final class SalesGateway {
     /**
      * Validates a session and returns its user. From then on, the session's requests count against its own rate limit.
      */
-    public Caller caller(Value.Bytes session, Optional<SalesData.Login> login) {
+    public Caller validateSession(Value.Bytes session, Optional<SalesData.Login> login) {
         if (login.isEmpty()) {
             limiter.removeSession(session);
             throw Problem.of(401, "no-session", "the session is unknown or has ended; log in again");
         }
-        if (login.get().expiresMillis() <= now()) {
+        if (login.get().expiresMillis() <= nowMillis()) {
             throw Problem.of(401, "session-expired", "the session has expired; log in again");
         }
         limiter.addSession(session);
@@ -104,8 +104,8 @@ public final class SalesGateway {
 
     /** Reads one consistent state for a logged-in caller: up to date, unless the caller accepts stale data. */
     public <T> CompletionStage<T> read(Exchange exchange, BiFunction<SalesView, Caller, T> query) {
-        Value.Bytes session = exchange.session();
-        Function<SalesView, T> work = view -> query.apply(view, caller(session, view.login(session)));
+        Value.Bytes session = exchange.requireSession();
+        Function<SalesView, T> work = view -> query.apply(view, validateSession(session, view.findLogin(session)));
         return exchange.staleMillis().isPresent()
                 ? CompletableFuture.supplyAsync(() -> database.read(work), workers)
                 : readConfirmed(work);
@@ -143,7 +143,7 @@ public final class SalesGateway {
 
     /** Submits an encoded command, and returns the decision. */
     CompletionStage<Decision> submit(Value.Bytes payload) {
-        // The empty callback moves all later stages to this executor, even after a failure.
+        // The empty callback moves all later stages to {@code decisionExecutor}, even after a failure.
         return log.submit(payload).whenCompleteAsync((decision, failure) -> {}, decisionExecutor);
     }
 
@@ -152,7 +152,7 @@ public final class SalesGateway {
      * If the log already has entries of that format, all running voters can read it.
      */
     void checkReadableByAll(Command command) {
-        voterUnableToRead(CommandCodec.layout(command)).ifPresent(node -> {
+        findVoterUnableToRead(CommandCodec.requiredLayout(command)).ifPresent(node -> {
             throw Problem.of(
                     409,
                     "old-node",
@@ -160,7 +160,7 @@ public final class SalesGateway {
                             + (node.layout() == 0
                                     ? " has not yet reported that it supports"
                                     : " runs an older release that does not support")
-                            + (CommandCodec.layout(command) == CommandCodec.CLOSED_ACCOUNTS
+                            + (CommandCodec.requiredLayout(command) == CommandCodec.CLOSED_ACCOUNTS
                                     ? " closed accounts"
                                     : " returns, payment methods, customers and voiding imports")
                             + "; run the newest release on every node");
@@ -168,8 +168,8 @@ public final class SalesGateway {
     }
 
     /** Returns a voter that cannot read this format version of log entries, or has not yet reported that it can. */
-    Optional<ClusterStatus.Node> voterUnableToRead(long layout) {
-        return layout <= CommandCodec.VERSION || database.read(SalesView::layout) >= layout
+    Optional<ClusterStatus.Node> findVoterUnableToRead(long layout) {
+        return layout <= CommandCodec.VERSION || database.read(SalesView::formatVersion) >= layout
                 ? Optional.empty()
                 : log.status().firstVoterUnableToRead(layout);
     }

@@ -22,12 +22,12 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
 
     @Override
     public boolean hasSale(String id) {
-        return view.sale(id).isPresent();
+        return view.findSale(id).isPresent();
     }
 
     @Override
     public Optional<String> importedFile(UUID id) {
-        return view.imported(id.toString())
+        return view.findImport(id.toString())
                 .map(found -> caller.isManager() || found.by().equals(caller.cpf()) ? found.file() : "");
     }
 
@@ -39,12 +39,12 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
         List<SalesView.ListedSale> page = view.list(filter, PAGE);
         while (!page.isEmpty()) {
             limits.checkTime();
-            page.forEach(listed -> each.accept(recorded(listed.sale())));
+            page.forEach(listed -> each.accept(toRecorded(listed.sale())));
             page = page.size() < PAGE ? List.of() : view.list(filter.after(page.get(PAGE - 1)), PAGE);
         }
     }
 
-    private static Recorded recorded(Sale sale) {
+    private static Recorded toRecorded(Sale sale) {
         return new Recorded(
                 sale.id(),
                 sale.date().toString(),

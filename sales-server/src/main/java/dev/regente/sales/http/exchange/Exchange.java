@@ -48,7 +48,10 @@ public final class Exchange {
 
     // ---- the request
 
-    /** Returns the method; {@code GET} for {@code HEAD}, whose response differs only in having no body. */
+    /**
+     * Returns the HTTP method. A {@code HEAD} request is reported as {@code GET}, because its response differs only in
+     * having no body.
+     */
     public String method() {
         return isHead() ? "GET" : request.getMethod();
     }
@@ -62,7 +65,10 @@ public final class Exchange {
         return request.getHttpURI().getPath();
     }
 
-    /** Returns the path pattern of the route. There are finitely many, so it can label metrics. */
+    /**
+     * Returns the path pattern of the route. The number of patterns is small and fixed, so they can be used as labels
+     * of metrics.
+     */
     public String pattern() {
         return match.pattern();
     }
@@ -79,10 +85,10 @@ public final class Exchange {
 
     /** Returns the value of a query parameter; null if it is missing. */
     public String queryParam(String name) {
-        return query().getValue(name);
+        return parseQuery().getValue(name);
     }
 
-    Fields query() {
+    Fields parseQuery() {
         if (query == null) {
             try {
                 query = queryString() == null ? Fields.EMPTY : Request.extractQueryParameters(request);
@@ -116,7 +122,7 @@ public final class Exchange {
         return body;
     }
 
-    public void body(byte[] whole) {
+    public void setBody(byte[] whole) {
         body = whole;
     }
 
@@ -125,7 +131,7 @@ public final class Exchange {
     }
 
     /** Returns the hash of the session token in the request, if it has one. */
-    public Optional<Value.Bytes> optionalSession() {
+    public Optional<Value.Bytes> findSession() {
         if (session == null) {
             String header = header("Authorization");
             session = header == null || !header.regionMatches(true, 0, SCHEME, 0, SCHEME.length())
@@ -136,8 +142,8 @@ public final class Exchange {
     }
 
     /** Returns the hash of the session token; throws 401 if the request has none. */
-    public Value.Bytes session() {
-        return optionalSession()
+    public Value.Bytes requireSession() {
+        return findSession()
                 .orElseThrow(() -> Problem.of(
                         401,
                         "no-session",
@@ -149,7 +155,7 @@ public final class Exchange {
         return staleMillis;
     }
 
-    public void staleMillis(long age) {
+    public void setStaleMillis(long age) {
         staleMillis = Optional.of(age);
     }
 
@@ -160,13 +166,13 @@ public final class Exchange {
 
     // ---- the response
 
-    public Exchange header(String name, String value) {
+    public Exchange setHeader(String name, String value) {
         response.getHeaders().put(name, value);
         return this;
     }
 
     public void answer(int status, ObjectNode json) {
-        answer(status, Json.TYPE, Json.bytes(json));
+        answer(status, Json.TYPE, Json.toBytes(json));
     }
 
     /** Sends a complete response. */
@@ -175,7 +181,7 @@ public final class Exchange {
         boolean compressible = type.equals(Json.TYPE) || type.equals(Problem.TYPE) || type.startsWith("text/");
         if (content.length >= MIN_GZIP_BYTES && compressible && acceptsGzip()) {
             sent = gzip(content);
-            header("Content-Encoding", "gzip");
+            setHeader("Content-Encoding", "gzip");
             response.getHeaders().add("Vary", "Accept-Encoding");
         }
         response.setStatus(status);
@@ -204,7 +210,7 @@ public final class Exchange {
     }
 
     /** Starts a response of unknown length; {@link #write} sends its body. */
-    public void begin(int status, String type) {
+    public void beginResponse(int status, String type) {
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, type);
     }
@@ -213,8 +219,8 @@ public final class Exchange {
      * Writes a part of the body. The previous write must have completed.
      *
      * @param last whether this part ends the response
-     * @return completes when the client's system has accepted the part; fails if the connection ended or the client was
-     *     too slow
+     * @return a stage that completes when the part has been written to the connection, and fails if the connection
+     *     ended or the client was too slow
      */
     public CompletionStage<Void> write(boolean last, byte[] part) {
         CompletableFuture<Void> written = new CompletableFuture<>();
@@ -247,8 +253,11 @@ public final class Exchange {
         return response.getStatus();
     }
 
-    /** Completes when the whole response was accepted; fails if it never will be. */
-    public CompletionStage<Void> answered() {
+    /**
+     * Returns a stage that completes when the whole response has been written, and fails if the response cannot be
+     * completed.
+     */
+    public CompletionStage<Void> whenAnswered() {
         return answered;
     }
 

@@ -24,7 +24,7 @@ public final class Json {
 
     private Json() {}
 
-    public static byte[] bytes(ObjectNode body) {
+    public static byte[] toBytes(ObjectNode body) {
         try {
             return JsonBody.JSON.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
@@ -32,43 +32,46 @@ public final class Json {
         }
     }
 
-    public static ObjectNode object() {
+    public static ObjectNode newObject() {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    public static <T> ObjectNode list(String name, List<T> items, Function<T, ObjectNode> each) {
-        ObjectNode answer = object();
+    public static <T> ObjectNode createList(String name, List<T> items, Function<T, ObjectNode> each) {
+        ObjectNode answer = newObject();
         ArrayNode array = answer.putArray(name);
         items.forEach(item -> array.add(each.apply(item)));
         return answer;
     }
 
-    public static ObjectNode user(User user) {
-        ObjectNode answer = object().put("cpf", user.cpf().digits())
+    public static ObjectNode fromUser(User user) {
+        ObjectNode answer = newObject()
+                .put("cpf", user.cpf().digits())
                 .put("name", user.name())
                 .put("birthYear", user.birthYear())
-                .put("role", user.role().word());
+                .put("role", user.role().code());
         return user.isClosed() ? answer.put("closed", true) : answer;
     }
 
-    public static ObjectNode chain(Chain chain) {
-        return object().put("id", chain.id()).put("name", chain.name());
+    public static ObjectNode fromChain(Chain chain) {
+        return newObject().put("id", chain.id()).put("name", chain.name());
     }
 
-    public static ObjectNode store(Store store) {
-        return object().put("id", store.id())
+    public static ObjectNode fromStore(Store store) {
+        return newObject()
+                .put("id", store.id())
                 .put("name", store.name())
                 .put("cnpj", store.cnpj())
                 .put("chain", store.chain());
     }
 
-    public static ObjectNode sale(Sale sale) {
-        ObjectNode answer = object().put("id", sale.id())
+    public static ObjectNode fromSale(Sale sale) {
+        ObjectNode answer = newObject()
+                .put("id", sale.id())
                 .put("seller", sale.seller().digits())
                 .put("store", sale.store())
                 .put("amount", Cents.format(sale.cents()))
                 .put("date", sale.date().toString());
-        voided(answer, sale.voided());
+        addVoiding(answer, sale.voided());
         putIfNotEmpty(answer, "product", sale.product());
         putIfNotEmpty(answer, "note", sale.note());
         putIfNotEmpty(answer, "original", sale.details().original());
@@ -83,45 +86,49 @@ public final class Json {
         }
     }
 
-    /** Adds whether something is voided, and if so by whom, why and when. */
-    public static ObjectNode voided(ObjectNode answer, Optional<Sale.Voiding> voided) {
+    /** Adds whether a sale or import is voided, and if so by whom, why and when. */
+    public static ObjectNode addVoiding(ObjectNode answer, Optional<Sale.Voiding> voided) {
         answer.put("voided", voided.isPresent());
         voided.ifPresent(v -> answer.putObject("void")
                 .put("by", v.by().digits())
                 .put("reason", v.reason())
-                .put("at", time(v.atMillis())));
+                .put("at", formatTime(v.atMillis())));
         return answer;
     }
 
-    public static String time(long millis) {
+    public static String formatTime(long millis) {
         return Instant.ofEpochMilli(millis).toString();
     }
 
-    public static ObjectNode total(ObjectNode answer, SalesView.Total total) {
+    public static ObjectNode addTotal(ObjectNode answer, SalesView.Total total) {
         return answer.put("count", total.count()).put("total", Cents.format(total.cents()));
     }
 
-    /** Adds the period, the number of sales and their sum; an open end is null. */
-    public static ObjectNode total(ObjectNode answer, Period period, SalesView.Total total) {
-        answer.put("from", nullIfOpen(Period.ALWAYS.from(), period.from()))
-                .put("to", nullIfOpen(Period.ALWAYS.to(), period.to()));
-        return total(answer, total).put("empty", total.count() == 0);
+    /**
+     * Adds the period, the number of sales and their sum. The start or end of the period is null if the request did not
+     * limit it.
+     */
+    public static ObjectNode addTotal(ObjectNode answer, Period period, SalesView.Total total) {
+        answer.put("from", formatUnlessOpenEnded(Period.ALWAYS.from(), period.from()))
+                .put("to", formatUnlessOpenEnded(Period.ALWAYS.to(), period.to()));
+        return addTotal(answer, total).put("empty", total.count() == 0);
     }
 
-    private static String nullIfOpen(LocalDate open, LocalDate date) {
+    private static String formatUnlessOpenEnded(LocalDate open, LocalDate date) {
         return date.equals(open) ? null : date.toString();
     }
 
-    public static ObjectNode ranked(SalesView.RankingRow ranked) {
-        return total(object().put("id", ranked.id()).put("name", ranked.name()), ranked.total());
+    public static ObjectNode fromRankingRow(SalesView.RankingRow ranked) {
+        return addTotal(newObject().put("id", ranked.id()).put("name", ranked.name()), ranked.total());
     }
 
-    public static ObjectNode audit(SalesState.Audit line) {
-        return object().put("entry", line.index())
+    public static ObjectNode fromAudit(SalesState.Audit line) {
+        return newObject()
+                .put("entry", line.index())
                 .put("what", line.what())
                 .put("subject", line.subject())
                 .put("by", line.by())
                 .put("reason", line.reason())
-                .put("at", line.atMillis() == 0 ? null : time(line.atMillis()));
+                .put("at", line.atMillis() == 0 ? null : formatTime(line.atMillis()));
     }
 }

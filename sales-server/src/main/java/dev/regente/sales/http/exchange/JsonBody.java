@@ -47,27 +47,27 @@ public record JsonBody(JsonNode object) {
         try {
             return JSON.readTree(bytes);
         } catch (StreamConstraintsException e) {
-            throw badRequest(
+            throw createBadRequest(
                     "json-limit",
                     "the JSON exceeds a limit: numbers may have at most " + MAX_DIGITS
                             + " digits, and objects and arrays may be nested at most " + MAX_DEPTH + " levels deep");
         } catch (JsonProcessingException e) {
-            throw badRequest("bad-json", "the body is not valid JSON: " + location(e));
+            throw createBadRequest("bad-json", "the body is not valid JSON: " + describeLocation(e));
         } catch (java.io.IOException e) {
-            throw badRequest("bad-json", "the body could not be read");
+            throw createBadRequest("bad-json", "the body could not be read");
         }
     }
 
     private static JsonBody of(JsonNode tree, String... fields) {
         if (tree == null || !tree.isObject()) {
-            throw badRequest(
+            throw createBadRequest(
                     "bad-json", "the body must be one JSON object with the fields " + String.join(", ", fields));
         }
         List<String> known = List.of(fields);
         for (Iterator<String> names = tree.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!known.contains(name)) {
-                throw badRequest(
+                throw createBadRequest(
                         "unknown-field",
                         "the body has an unknown field; the allowed fields are " + String.join(", ", known));
             }
@@ -76,22 +76,23 @@ public record JsonBody(JsonNode object) {
     }
 
     /** Returns a required text. */
-    public String text(String field) {
-        return optionalText(field).orElseThrow(() -> badRequest("missing-field", "the field " + field + " is missing"));
+    public String requireText(String field) {
+        return readOptionalText(field)
+                .orElseThrow(() -> createBadRequest("missing-field", "the field " + field + " is missing"));
     }
 
     /** Returns an optional text, which may be missing or null. */
-    public Optional<String> optionalText(String field) {
+    public Optional<String> readOptionalText(String field) {
         JsonNode value = object.get(field);
         if (value == null || value.isNull()) {
             return Optional.empty();
         }
         if (!value.isTextual()) {
-            throw badRequest("wrong-type", "the field " + field + " must be a string in quotation marks");
+            throw createBadRequest("wrong-type", "the field " + field + " must be a string in quotation marks");
         }
         String text = value.textValue();
         if (hasUnpairedSurrogate(text)) {
-            throw badRequest(
+            throw createBadRequest(
                     "half-a-character",
                     "the field " + field
                             + " contains an incomplete Unicode character (an unpaired surrogate such as \\ud83d)");
@@ -99,7 +100,10 @@ public record JsonBody(JsonNode object) {
         return Optional.of(text);
     }
 
-    /** JSON can contain half of a surrogate pair, which would be stored and hashed as a question mark. */
+    /**
+     * Returns whether the text contains half of a surrogate pair. JSON allows that, but it would be stored and hashed
+     * as a question mark.
+     */
     private static boolean hasUnpairedSurrogate(String text) {
         return text.codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE);
     }
@@ -111,22 +115,24 @@ public record JsonBody(JsonNode object) {
     }
 
     /** Returns an optional boolean; false if it is missing. */
-    public boolean flag(String field) {
+    public boolean readFlag(String field) {
         JsonNode value = object.get(field);
         if (value != null && !value.isNull() && !value.isBoolean()) {
-            throw badRequest("wrong-type", "the field " + field + " must be true or false, without quotation marks");
+            throw createBadRequest(
+                    "wrong-type", "the field " + field + " must be true or false, without quotation marks");
         }
         return value != null && value.booleanValue();
     }
 
     /** Returns a required whole number. */
-    public long number(String field) {
+    public long requireNumber(String field) {
         JsonNode value = object.get(field);
         if (value == null || value.isNull()) {
-            throw badRequest("missing-field", "the field " + field + " is missing");
+            throw createBadRequest("missing-field", "the field " + field + " is missing");
         }
         if (!value.isIntegralNumber() || !value.canConvertToLong()) {
-            throw badRequest("wrong-type", "the field " + field + " must be a whole number, without quotation marks");
+            throw createBadRequest(
+                    "wrong-type", "the field " + field + " must be a whole number, without quotation marks");
         }
         return value.longValue();
     }
@@ -136,13 +142,13 @@ public record JsonBody(JsonNode object) {
      *
      * @param fields the allowed fields of each object
      */
-    public List<JsonBody> list(String field, int max, String... fields) {
+    public List<JsonBody> requireList(String field, int max, String... fields) {
         JsonNode value = object.get(field);
         if (value == null || !value.isArray()) {
-            throw badRequest("missing-field", "the field " + field + " must be a list of objects");
+            throw createBadRequest("missing-field", "the field " + field + " must be a list of objects");
         }
         if (value.isEmpty() || value.size() > max) {
-            throw badRequest("bad-" + field, "the list " + field + " must have 1 to " + max + " objects");
+            throw createBadRequest("bad-" + field, "the list " + field + " must have 1 to " + max + " objects");
         }
         List<JsonBody> bodies = new ArrayList<>();
         value.forEach(item -> bodies.add(of(item, fields)));
@@ -150,14 +156,14 @@ public record JsonBody(JsonNode object) {
     }
 
     /** Returns the position of the error, without quoting the body, which may contain a password. */
-    private static String location(JsonProcessingException e) {
+    private static String describeLocation(JsonProcessingException e) {
         return e.getLocation() == null
                 ? "it ends too early"
                 : "line " + e.getLocation().getLineNr() + ", column "
                         + e.getLocation().getColumnNr();
     }
 
-    private static Problem badRequest(String reason, String detail) {
+    private static Problem createBadRequest(String reason, String detail) {
         return Problem.of(400, reason, detail);
     }
 }

@@ -77,7 +77,7 @@ public final class Problem extends RuntimeException {
                     case FUTURE_DATE, EXPIRED -> 400;
                     case LOCKED -> 429;
                 };
-        return retryLater(status, declined.reason().word(), status == 429 ? 60 : 0, declined.detail());
+        return retryLater(status, declined.reason().code(), status == 429 ? 60 : 0, declined.detail());
     }
 
     public static Problem of(InvalidInput refused) {
@@ -96,7 +96,7 @@ public final class Problem extends RuntimeException {
     }
 
     /** Returns the cause of a failed stage, without the wrapper that later stages add. */
-    public static Throwable cause(Throwable failure) {
+    public static Throwable unwrapCause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
@@ -108,13 +108,13 @@ public final class Problem extends RuntimeException {
         return reason;
     }
 
-    /** Returns the value of the header {@code Retry-After}; 0 for none. */
+    /** Returns the value of the header {@code Retry-After} in seconds, or 0 if the header is not sent. */
     public int retryAfterSeconds() {
         return retryAfterSeconds;
     }
 
-    public ObjectNode json() {
-        ObjectNode json = Json.object();
+    public ObjectNode toJson() {
+        ObjectNode json = Json.newObject();
         if (faults != null) {
             json.set("faults", faults);
         }

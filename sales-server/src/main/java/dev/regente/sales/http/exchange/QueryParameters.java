@@ -21,7 +21,7 @@ public record QueryParameters(Fields given) {
      */
     public static QueryParameters of(Exchange exchange, String... names) {
         List<String> known = List.of(names);
-        for (Fields.Field field : exchange.query()) {
+        for (Fields.Field field : exchange.parseQuery()) {
             if (!known.contains(field.getName()) && !ROUTING.contains(field.getName())) {
                 throw Problem.of(
                         400,
@@ -34,24 +34,24 @@ public record QueryParameters(Fields given) {
                         400, "repeated-parameter", "a query parameter is given twice; give each one only once");
             }
         }
-        return new QueryParameters(exchange.query());
+        return new QueryParameters(exchange.parseQuery());
     }
 
     /** Returns a required parameter. */
-    public String text(String name) {
-        return optional(name)
+    public String requireText(String name) {
+        return find(name)
                 .filter(value -> !value.isBlank())
                 .orElseThrow(() -> Problem.of(400, "missing-parameter", "the parameter " + name + " is missing"));
     }
 
     /** Returns an optional parameter. */
-    public Optional<String> optional(String name) {
+    public Optional<String> find(String name) {
         return Optional.ofNullable(given.getValue(name));
     }
 
     /** Parses an optional parameter with two allowed values. Returns true for the first and false for the second. */
-    public Optional<Boolean> either(String name, String first, String second) {
-        return optional(name).map(value -> {
+    public Optional<Boolean> parseEither(String name, String first, String second) {
+        return find(name).map(value -> {
             if (!value.equals(first) && !value.equals(second)) {
                 throw Problem.of(400, "bad-" + name, "the parameter " + name + " must be " + first + " or " + second);
             }
@@ -60,13 +60,13 @@ public record QueryParameters(Fields given) {
     }
 
     /** Returns an optional id of a store or chain. */
-    public Optional<String> id(String name) {
-        return optional(name).map(id -> InputValidation.id(name, id));
+    public Optional<String> parseId(String name) {
+        return find(name).map(id -> InputValidation.checkId(name, id));
     }
 
     /** Returns an optional whole number between two bounds, both included; {@code defaultValue} if it is missing. */
-    public long number(String name, long min, long max, long defaultValue) {
-        Optional<String> text = optional(name);
+    public long parseNumber(String name, long min, long max, long defaultValue) {
+        Optional<String> text = find(name);
         if (text.isEmpty()) {
             return defaultValue;
         }
@@ -84,10 +84,15 @@ public record QueryParameters(Fields given) {
         }
     }
 
-    /** Returns the days from {@code from} to {@code to}, both included; each may be missing. */
-    public Period period() {
+    /**
+     * Parses the period from the parameters {@code from} and {@code to}. Both days are included, and either parameter
+     * may be missing.
+     */
+    public Period parsePeriod() {
         return new Period(
-                optional("from").map(from -> InputValidation.date("from", from)).orElse(Period.ALWAYS.from()),
-                optional("to").map(to -> InputValidation.date("to", to)).orElse(Period.ALWAYS.to()));
+                find("from")
+                        .map(from -> InputValidation.parseDate("from", from))
+                        .orElse(Period.ALWAYS.from()),
+                find("to").map(to -> InputValidation.parseDate("to", to)).orElse(Period.ALWAYS.to()));
     }
 }

@@ -8,8 +8,11 @@ public record Reply(int status, ObjectNode body) {
         return new Reply(200, body);
     }
 
-    /** Returns the response to a recorded object: 201 for a new one, 200 for a repeated request. */
-    public static Reply recorded(boolean repeat, ObjectNode body) {
+    /**
+     * Creates the response to a request that records something. The status is 201 if the object is new, and 200 if the
+     * request was a retry.
+     */
+    public static Reply createdOrRepeated(boolean repeat, ObjectNode body) {
         return new Reply(repeat ? 200 : 201, body);
     }
 }

@@ -18,12 +18,14 @@ public final class RouteTable {
 
     private final PathMappings<Map<String, Endpoint>> byPath = new PathMappings<>();
 
-    /** Answers a request. An exception, thrown or in the stage, becomes problem details. */
+    /**
+     * Answers a request. If the route throws an exception or its stage fails, the client receives an error response.
+     */
     public interface Route {
         CompletionStage<?> answer(Exchange exchange);
     }
 
-    /** A route that has sent its response when it returns. */
+    /** A route that never blocks, and that has sent its response by the time it returns. */
     public interface QuickRoute {
         void answer(Exchange exchange);
     }
@@ -53,40 +55,41 @@ public final class RouteTable {
     /**
      * The route that matches a request.
      *
-     * @param pattern the path with placeholders; there are finitely many, so it can label metrics
+     * @param pattern the path with placeholders; the number of patterns is fixed, so they can be used as labels of
+     *     metrics
      * @param parameters the values of the placeholders
      */
     public record Match(String pattern, Map<String, String> parameters, Endpoint endpoint) {
 
-        private static Match refusal(QuickRoute refusal) {
+        private static Match createRefusal(QuickRoute refusal) {
             return new Match(NONE, Map.of(), Endpoint.of(refusal));
         }
     }
 
-    public RouteTable get(String path, Route route) {
+    public RouteTable addGet(String path, Route route) {
         return add("GET", path, new Endpoint(route, false));
     }
 
-    public RouteTable post(String path, Route route) {
+    public RouteTable addPost(String path, Route route) {
         return add("POST", path, new Endpoint(route, false));
     }
 
     /** Adds a {@code POST} route for a file of up to {@code maxBytes}, which only clients with a session may send. */
-    public RouteTable postFile(String path, long maxBytes, Route route) {
+    public RouteTable addFilePost(String path, long maxBytes, Route route) {
         return add("POST", path, new Endpoint(route, false, maxBytes));
     }
 
-    public RouteTable delete(String path, Route route) {
+    public RouteTable addDelete(String path, Route route) {
         return add("DELETE", path, new Endpoint(route, false));
     }
 
     /** Adds a route that never blocks. It is answered even if all workers are busy. */
-    public RouteTable getQuick(String path, QuickRoute route) {
+    public RouteTable addQuickGet(String path, QuickRoute route) {
         return add("GET", path, Endpoint.of(route));
     }
 
-    /** Adds a {@code POST} route that never blocks, as {@link #getQuick} does for {@code GET}. */
-    public RouteTable postQuick(String path, Route route) {
+    /** Adds a {@code POST} route that never blocks, as {@link #addQuickGet} does for {@code GET}. */
+    public RouteTable addQuickPost(String path, Route route) {
         return add("POST", path, new Endpoint(route, true));
     }
 
@@ -102,11 +105,11 @@ public final class RouteTable {
         return this;
     }
 
-    public static Problem notFound() {
+    public static Problem createNotFound() {
         return Problem.of(404, "no-such-route", "there is no route with this path; /api/openapi.json lists the routes");
     }
 
-    /** Returns the route for a request; without one, a route that answers 404 or 405. */
+    /** Returns the route for a request. If none matches, returns a route that answers 404 or 405. */
     public Match find(String method, String requestPath) {
         // A trailing slash is ignored.
         String path = requestPath.length() > 1 && requestPath.endsWith("/")
@@ -114,16 +117,16 @@ public final class RouteTable {
                 : requestPath;
         MatchedResource<Map<String, Endpoint>> found = byPath.getMatched(path);
         if (found == null) {
-            return Match.refusal(exchange -> {
-                throw notFound();
+            return Match.createRefusal(exchange -> {
+                throw createNotFound();
             });
         }
         Map<String, Endpoint> methods = found.getResource();
         Endpoint endpoint = methods.get(method.equals("HEAD") ? "GET" : method);
         if (endpoint == null) {
-            return Match.refusal(exchange -> {
+            return Match.createRefusal(exchange -> {
                 List<String> names = List.copyOf(methods.keySet());
-                exchange.header("Allow", String.join(", ", names) + (names.contains("GET") ? ", HEAD" : ""));
+                exchange.setHeader("Allow", String.join(", ", names) + (names.contains("GET") ? ", HEAD" : ""));
                 throw Problem.of(
                         405,
                         "wrong-method",

@@ -27,7 +27,7 @@ public final class SlowClientGuard {
     private long bytes;
 
     /**
-     * Creates the limits.
+     * Creates the guard.
      *
      * @param maxBytes the memory limit for all open transfers
      * @param onDropped receives the reason for each closed connection: {@code slow} for a timeout, or {@code memory} if
@@ -50,7 +50,7 @@ public final class SlowClientGuard {
             this.size = size;
         }
 
-        /** Ends the transfer: it is complete, or its connection was closed. */
+        /** Stops tracking this transfer. Call it when the transfer is complete or its connection has closed. */
         public void end() {
             if (remove(this)) {
                 timeout.cancel();
@@ -76,7 +76,7 @@ public final class SlowClientGuard {
             bytes += size;
         }
         while (true) {
-            Transfer oldest = oldestOverLimit();
+            Transfer oldest = findOldestIfOverLimit();
             if (oldest == null) {
                 return transfer;
             }
@@ -84,7 +84,7 @@ public final class SlowClientGuard {
         }
     }
 
-    private synchronized Transfer oldestOverLimit() {
+    private synchronized Transfer findOldestIfOverLimit() {
         Iterator<Transfer> all = open.iterator();
         return bytes > maxBytes && all.hasNext() ? all.next() : null;
     }

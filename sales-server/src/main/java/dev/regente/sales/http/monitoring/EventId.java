@@ -5,11 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A client's position in the event stream: the last sale and the last void that it received. Both numbers are the same
- * on every node. A sale that the client has not received yet cannot have been voided at or before {@code entry}.
+ * A client's position in the event stream: the last recorded sale and the last voided sale that the client received.
+ * Both numbers are the same on every node. A sale that the client has not received yet cannot have been voided at or
+ * before {@code entry}.
  *
  * @param sale the number of the last sale sent
- * @param entry the log entry up to which voids were sent; {@link #UNKNOWN} if the id does not contain it
+ * @param entry the log entry up to which voided sales were sent; {@link #UNKNOWN} if the id does not contain it
  */
 public record EventId(long sale, long entry) {
     static final long UNKNOWN = -1;

@@ -26,9 +26,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * {@code GET /api/events}: server-sent events. All clients receive events of the cluster and the election; a manager's
- * session also receives sales when they are recorded or voided. The id of an event is an {@link EventId}, which is the
- * same on every node: a client that reconnects to any node with {@code Last-Event-ID} receives what it missed.
+ * Serves {@code GET /api/events}, a stream of server-sent events. All clients receive events of the cluster and the
+ * election; a manager's session also receives sales when they are recorded or voided. The id of an event is an
+ * {@link EventId}, which is the same on every node: a client that reconnects to any node with {@code Last-Event-ID}
+ * receives what it missed.
  *
  * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that
  * reads too slowly is disconnected and may reconnect.
@@ -40,10 +41,10 @@ public final class EventRoutes implements AutoCloseable {
     /** How long to wait for a new session to reach this follower: several times the usual replication delay. */
     private static final long SESSION_WAIT_NANOS = 500_000_000;
 
-    /** The ticks between two heartbeat comments, which let both ends detect a dead connection. */
+    /** The number of polls between two heartbeat comments, which let both ends detect a dead connection. */
     private static final long HEARTBEAT_TICKS = 50;
 
-    /** Ticks between two cluster events if only the replication lag has changed. */
+    /** The number of polls between two cluster events if only the replication lag has changed. */
     private static final long LAG_TICKS = 10;
 
     private static final int SALES_PER_TICK = 200;
@@ -74,8 +75,8 @@ public final class EventRoutes implements AutoCloseable {
         }
         CompletionStage<Void> end;
         try {
-            EventId from = lastEventId(exchange);
-            end = managerSession(exchange, System.nanoTime() + SESSION_WAIT_NANOS)
+            EventId from = resolveStartPosition(exchange);
+            end = awaitManagerSession(exchange, System.nanoTime() + SESSION_WAIT_NANOS)
                     .thenCompose(manager -> openStream(exchange, manager, from));
         } catch (RuntimeException e) {
             slots.release();
@@ -88,18 +89,18 @@ public final class EventRoutes implements AutoCloseable {
      * Returns the session, if it is a manager's; empty for a request without a session. A follower may not have
      * received a new session yet, so this retries until {@code endNanos}.
      */
-    private CompletableFuture<Optional<Value.Bytes>> managerSession(Exchange exchange, long endNanos) {
+    private CompletableFuture<Optional<Value.Bytes>> awaitManagerSession(Exchange exchange, long endNanos) {
         if (exchange.header("Authorization") == null) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
-        Value.Bytes session = exchange.session();
-        Optional<SalesData.Login> login = services.database().login(session);
+        Value.Bytes session = exchange.requireSession();
+        Optional<SalesData.Login> login = services.database().findLogin(session);
         if (login.isEmpty() && !services.log().serving() && System.nanoTime() - endNanos < 0) {
             return CompletableFuture.runAsync(
                             () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
-                    .thenCompose(later -> managerSession(exchange, endNanos));
+                    .thenCompose(later -> awaitManagerSession(exchange, endNanos));
         }
-        if (!api.caller(session, login).isManager()) {
+        if (!api.validateSession(session, login).isManager()) {
             throw Problem.of(
                     403,
                     "not-a-manager",
@@ -112,7 +113,7 @@ public final class EventRoutes implements AutoCloseable {
     @SuppressWarnings("FutureReturnValueIgnored") // removing a listener cannot fail
     private CompletionStage<Void> openStream(Exchange exchange, Optional<Value.Bytes> manager, EventId from) {
         // This header disables buffering in proxies.
-        exchange.header("X-Accel-Buffering", "no").begin(200, "text/event-stream; charset=utf-8");
+        exchange.setHeader("X-Accel-Buffering", "no").beginResponse(200, "text/event-stream; charset=utf-8");
         if (exchange.isHead()) {
             return exchange.write(true, new byte[0]);
         }
@@ -121,7 +122,7 @@ public final class EventRoutes implements AutoCloseable {
         listener.send("retry: 1000\n\n");
         // Send an id at once, so that a client that reconnects before the first sale does not miss that sale.
         listener.send("id: " + from + "\n"
-                + event("cluster", NodeRoutes.describe(services.log().status())));
+                + formatEvent("cluster", NodeRoutes.describe(services.log().status())));
         sendElectionEvents(listener, 20);
         listeners.add(listener);
         if (listener.done().isDone()) {
@@ -131,17 +132,17 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /** Returns the position from which the client continues; by default the end of the log. */
-    private EventId lastEventId(Exchange exchange) {
+    private EventId resolveStartPosition(Exchange exchange) {
         String id = exchange.header("Last-Event-ID");
         String given = id != null ? id : exchange.queryParam("after");
         if (given == null || given.isBlank()) {
-            return services.database().read(view -> new EventId(view.lastSeq(), view.applied()));
+            return services.database().read(view -> new EventId(view.lastSeq(), view.appliedIndex()));
         }
         return EventId.parse(given.strip())
                 .orElseThrow(() -> Problem.of(
                         400,
                         "bad-after",
-                        "Last-Event-ID and the parameter after must be the id of an event from this"
+                        "Last-Event-ID and the parameter 'after' must be the id of an event from this"
                                 + " stream, such as 12-34"));
     }
 
@@ -163,7 +164,7 @@ public final class EventRoutes implements AutoCloseable {
         String leadership = status.leader() + " " + status.term() + " " + status.serving();
         boolean changed = !leadership.equals(lastLeadership);
         lastLeadership = leadership;
-        String cluster = changed || ticks % LAG_TICKS == 0 ? event("cluster", NodeRoutes.describe(status)) : "";
+        String cluster = changed || ticks % LAG_TICKS == 0 ? formatEvent("cluster", NodeRoutes.describe(status)) : "";
         for (EventSubscriber listener : listeners) {
             if (ticks % HEARTBEAT_TICKS == 0) {
                 listener.send(": heartbeat\n\n");
@@ -182,18 +183,18 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private void sendElectionEvents(EventSubscriber listener, int limit) {
-        for (RecentEvents.Line line : services.recentEvents().after(listener.lastElectionEvent, limit)) {
-            listener.send(event("election", NodeRoutes.eventJson(line)));
+        for (RecentEvents.Line line : services.recentEvents().listAfter(listener.lastElectionEvent, limit)) {
+            listener.send(formatEvent("election", NodeRoutes.toEventJson(line)));
             listener.lastElectionEvent = line.number();
         }
     }
 
     /** Returns whether the session is still valid. A stream must end when its session does. */
     private boolean isValid(Value.Bytes session) {
-        return services.sessionUser(session).isPresent();
+        return services.findSessionUser(session).isPresent();
     }
 
-    /** The sales and voids that a client has not received, read from one snapshot. */
+    /** The recorded and voided sales that a client has not received yet, read from one consistent state. */
     private record SalesUpdate(
             long missed, List<SalesView.ListedSale> sales, List<SalesView.Voided> voids, EventId end) {}
 
@@ -202,13 +203,13 @@ public final class EventRoutes implements AutoCloseable {
         SalesUpdate update = services.database().read(view -> readUpdate(view, position));
         if (update.missed() > 0) {
             listener.send("id: " + update.end() + "\n"
-                    + event("skipped", Json.object().put("sales", update.missed())));
+                    + formatEvent("skipped", Json.newObject().put("sales", update.missed())));
         }
         for (SalesView.ListedSale listed : update.sales()) {
-            // If the void follows as a separate event, send the sale as it was first recorded.
+            // If a separate event will report that the sale was voided, send the sale as it was first recorded.
             Sale sale = position.entry() == EventId.UNKNOWN
                     ? listed.sale()
-                    : listed.sale().notVoided();
+                    : listed.sale().withoutVoiding();
             sendSale(listener, new EventId(listed.seq(), position.entry()), sale);
         }
         for (SalesView.Voided voided : update.voids()) {
@@ -218,7 +219,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private static void sendSale(EventSubscriber listener, EventId position, Sale sale) {
-        listener.send("id: " + position + "\n" + event("sale", Json.sale(sale)));
+        listener.send("id: " + position + "\n" + formatEvent("sale", Json.fromSale(sale)));
     }
 
     private static SalesUpdate readUpdate(SalesView view, EventId position) {
@@ -227,19 +228,20 @@ public final class EventRoutes implements AutoCloseable {
         if (missed > MAX_REPLAYED) {
             return new SalesUpdate(missed, List.of(), List.of(), new EventId(last, position.entry()));
         }
-        List<SalesView.ListedSale> sales = missed > 0 ? view.recordedAfter(position.sale(), SALES_PER_TICK) : List.of();
+        List<SalesView.ListedSale> sales =
+                missed > 0 ? view.listRecordedAfter(position.sale(), SALES_PER_TICK) : List.of();
         if (sales.size() == SALES_PER_TICK) {
-            // Hold back the voids until all earlier sales have been sent.
+            // Hold back the voided sales until all earlier sales have been sent.
             return new SalesUpdate(
                     0,
                     sales,
                     List.of(),
                     new EventId(sales.get(SALES_PER_TICK - 1).seq(), position.entry()));
         }
-        long applied = view.applied();
+        long applied = view.appliedIndex();
         List<SalesView.Voided> voids = position.entry() == EventId.UNKNOWN || position.entry() >= applied
                 ? List.of()
-                : view.voidedAfter(position.entry(), SALES_PER_TICK);
+                : view.listVoidedAfter(position.entry(), SALES_PER_TICK);
         return new SalesUpdate(
                 0,
                 sales,
@@ -252,7 +254,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /** Formats an event. The JSON is written without line breaks, so one data line is enough. */
-    private static String event(String name, ObjectNode data) {
+    private static String formatEvent(String name, ObjectNode data) {
         return "event: " + name + "\ndata: " + data + "\n\n";
     }
 

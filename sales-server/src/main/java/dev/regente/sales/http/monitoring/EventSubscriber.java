@@ -19,7 +19,7 @@ public final class EventSubscriber {
 
     /** The session, if the client is a manager and so also receives sales. */
     final Optional<Value.Bytes> managerSession;
-    /** The last sale and void sent. */
+    /** The position of the last recorded sale and the last voided sale that were sent to the client. */
     volatile EventId position;
     /** The number of the last election event sent; see {@link RecentEvents}. */
     volatile long lastElectionEvent;
@@ -30,6 +30,7 @@ public final class EventSubscriber {
         this.position = position;
     }
 
+    /** Returns a future that completes when the stream has ended. */
     public CompletableFuture<Void> done() {
         return done;
     }

@@ -33,19 +33,19 @@ public final class NodeRoutes {
     private final Metrics metrics;
     private final NodeHealth health;
     private final Optional<HttpsCertificate> certificate;
-    private volatile Description description =
-            new Description(List.of(), PageRoutes.resource(NodeRoutes.class, "/dev/regente/sales/http/openapi.json"));
+    private volatile OpenApiDocument description = new OpenApiDocument(
+            List.of(), PageRoutes.readResource(NodeRoutes.class, "/dev/regente/sales/http/openapi.json"));
     private volatile boolean started;
 
     /** The OpenAPI document with a list of servers. */
     @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
-    private record Description(List<String> servers, byte[] json) {
-        Description with(List<String> urls) {
+    private record OpenApiDocument(List<String> servers, byte[] json) {
+        OpenApiDocument withServers(List<String> urls) {
             try {
                 ObjectNode document = (ObjectNode) new ObjectMapper().readTree(json);
                 ArrayNode list = document.putArray("servers");
                 urls.forEach(url -> list.addObject().put("url", url));
-                return new Description(urls, Json.bytes(document));
+                return new OpenApiDocument(urls, Json.toBytes(document));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -66,7 +66,7 @@ public final class NodeRoutes {
         started = true;
     }
 
-    public void cluster(Exchange exchange) {
+    public void serveClusterStatus(Exchange exchange) {
         ObjectNode answer = describe(log.status());
         answer.put("noVote", health.nonVotingReason().orElse(null));
         answer.put(
@@ -78,12 +78,12 @@ public final class NodeRoutes {
                         .map(Instant::toString)
                         .orElse(null));
         ArrayNode explanations = answer.putArray("explanations");
-        recentEvents.after(0, EXPLANATIONS).forEach(line -> explanations.add(eventJson(line)));
+        recentEvents.listAfter(0, EXPLANATIONS).forEach(line -> explanations.add(toEventJson(line)));
         exchange.answer(200, answer);
     }
 
     static ObjectNode describe(ClusterStatus status) {
-        ObjectNode answer = Json.object().put("self", status.self().number());
+        ObjectNode answer = Json.newObject().put("self", status.self().number());
         status.leader()
                 .ifPresentOrElse(leader -> answer.put("leader", leader.number()), () -> answer.putNull("leader"));
         answer.put("term", status.term()).put("token", status.token()).put("serving", status.serving());
@@ -101,15 +101,15 @@ public final class NodeRoutes {
             // Without a coordinator the lag is unknown, because a node that is down may have a longer log.
             boolean known = node.lastIndex().isPresent() && status.leader().isPresent();
             one.put("lag", known ? (Long) Math.max(0, end - node.lastIndex().getAsLong()) : null);
-            one.put("http", node.http().map(CoordinatorRouter::baseUrl).orElse(null));
+            one.put("http", node.http().map(CoordinatorRouter::toBaseUrl).orElse(null));
             Duration clock = status.clocks().offsets().get(node.id());
             one.put("clockOffsetMillis", clock == null ? null : clock.toMillis());
         }
         return answer;
     }
 
-    static ObjectNode eventJson(RecentEvents.Line line) {
-        ObjectNode one = Json.object()
+    static ObjectNode toEventJson(RecentEvents.Line line) {
+        ObjectNode one = Json.newObject()
                 .put("number", line.number())
                 .put("at", line.at().toString())
                 .put("kind", line.kind());
@@ -122,37 +122,40 @@ public final class NodeRoutes {
         return one.put("text", line.text());
     }
 
-    /** {@code GET /api/openapi.json}: the API of this server, with the addresses of all nodes, this one first. */
-    public void openApi(Exchange exchange) {
+    /**
+     * {@code GET /api/openapi.json}: returns the description of the API with the addresses of all nodes, starting with
+     * this node's.
+     */
+    public void serveOpenApi(Exchange exchange) {
         ClusterStatus status = log.status();
         List<String> urls = status.nodes().stream()
                 .sorted(Comparator.comparing(node -> !node.id().equals(status.self())))
                 .flatMap(node -> node.http().stream())
-                .map(CoordinatorRouter::baseUrl)
+                .map(CoordinatorRouter::toBaseUrl)
                 .distinct()
                 .toList();
-        Description known = description;
+        OpenApiDocument known = description;
         if (!urls.isEmpty() && !urls.equals(known.servers())) {
-            known = known.with(urls);
+            known = known.withServers(urls);
             description = known;
         }
         exchange.answer(200, Json.TYPE, known.json());
     }
 
-    public void live(Exchange exchange) {
+    public void serveLiveness(Exchange exchange) {
         Optional<String> trouble = health.failure();
         if (trouble.isPresent()) {
-            exchange.answer(503, Json.object().put("live", false).put("detail", trouble.get()));
+            exchange.answer(503, Json.newObject().put("live", false).put("detail", trouble.get()));
         } else {
-            exchange.answer(200, Json.object().put("live", true));
+            exchange.answer(200, Json.newObject().put("live", true));
         }
     }
 
     /**
-     * {@code GET /health/ready}. A node is ready if it has started, serves or knows the coordinator, and counts towards
-     * a majority. A rolling update may then stop the next node.
+     * {@code GET /health/ready}. A node is ready if it has started, either serves as the coordinator or knows the
+     * coordinator, and counts towards a majority. A rolling update may then stop the next node.
      */
-    public void ready(Exchange exchange) {
+    public void serveReadiness(Exchange exchange) {
         ClusterStatus status = log.status();
         String detail = health.failure().orElse("");
         if (detail.isEmpty() && !started) {
@@ -174,7 +177,7 @@ public final class NodeRoutes {
                     .map(why -> "the node does not count towards a majority yet: " + why)
                     .orElse("");
         }
-        ObjectNode answer = Json.object().put("ready", detail.isEmpty());
+        ObjectNode answer = Json.newObject().put("ready", detail.isEmpty());
         if (!detail.isEmpty()) {
             answer.put("detail", detail);
         }
@@ -187,7 +190,7 @@ public final class NodeRoutes {
                 .isPresent();
     }
 
-    public void metrics(Exchange exchange) {
+    public void serveMetrics(Exchange exchange) {
         exchange.answer(
                 200,
                 "text/plain; version=0.0.4; charset=utf-8",

@@ -18,8 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that talks to its peers. To
- * them that looks like a frozen process, and it works on every operating system. A killed node cannot restart itself,
- * so a running node prints {@code demo restart N} to standard output for the program that started the nodes.
+ * them that looks like a frozen process, and it works on every operating system. A killed node cannot restart itself.
+ * Instead, a running node prints {@code demo restart N} to standard output, and the program that started the nodes
+ * reads that line and restarts node N.
  */
 public final class DemoControls {
     private static final String NAME = "demo";
@@ -33,12 +34,12 @@ public final class DemoControls {
     private volatile long pausedUntilNanos;
     private volatile boolean paused;
 
-    private record Hold(long nanos) implements Ask {}
+    private record PauseRequest(long nanos) implements Ask {}
 
     /**
      * Creates the controls of one node.
      *
-     * @param supervisor the stream that the program that started the nodes reads
+     * @param supervisor the stream on which restart requests are sent to the program that started the nodes
      * @param address that program's HTTP address for the cluster page, if it has one
      * @param pages the HTTP addresses of all nodes, if they are known before the nodes report them
      */
@@ -56,7 +57,7 @@ public final class DemoControls {
         return pages;
     }
 
-    /** Returns the kernel that blocks the event loop; to be attached to the election. */
+    /** Returns the kernel that blocks the event loop. The caller must attach it to the election. */
     public Attachment<?> attachment() {
         return attachment;
     }
@@ -65,7 +66,7 @@ public final class DemoControls {
     public void pause(Duration duration) {
         pausedUntilNanos = System.nanoTime() + duration.toNanos();
         paused = true;
-        attachment.request(new Hold(duration.toNanos()));
+        attachment.request(new PauseRequest(duration.toNanos()));
     }
 
     /** Blocks while this node is paused. */
@@ -85,6 +86,7 @@ public final class DemoControls {
         Runtime.getRuntime().halt(KILLED);
     }
 
+    /** Asks the program that started the nodes to restart the given node. */
     public void restart(int node) {
         supervisor.println("demo restart " + node);
         supervisor.flush();
@@ -94,7 +96,7 @@ public final class DemoControls {
     private final class PauseKernel implements Kernel<Value> {
         @Override
         public void on(Event<Value> event, Host<Value> host) {
-            if (event instanceof Event.Asked<Value> asked && asked.ask() instanceof Hold) {
+            if (event instanceof Event.Asked<Value> asked && asked.ask() instanceof PauseRequest) {
                 awaitResume();
             } else if (event instanceof Event.Received<Value>) {
                 host.explain(Explanation.of("ignored-message").with("reason", "demo-controls-say-nothing"));

@@ -46,7 +46,7 @@ public final class HttpsCertificate implements AutoCloseable {
     public HttpsCertificate(ServerTls.Source source, String host) {
         this.source = source;
         this.host = host;
-        this.lastState = fileState();
+        this.lastState = readFileState();
         this.current = ServerTls.read(source, host);
         factory.setSslContext(current.context());
         factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
@@ -77,7 +77,7 @@ public final class HttpsCertificate implements AutoCloseable {
 
     private void refresh() {
         current.expiryWarning(Instant.now()).ifPresent(this::warnOfExpiry);
-        List<Object> state = fileState();
+        List<Object> state = readFileState();
         if (state.equals(lastState)) {
             return;
         }
@@ -99,8 +99,8 @@ public final class HttpsCertificate implements AutoCloseable {
         }
     }
 
-    /** Modification times and sizes, to detect changes. */
-    private List<Object> fileState() {
+    /** Returns the modification times and sizes of the certificate files, which are compared to detect changes. */
+    private List<Object> readFileState() {
         List<Object> state = new ArrayList<>();
         for (Path file : source.files()) {
             try {

@@ -70,36 +70,36 @@ public final class Metrics {
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
-        acknowledged = counter("regente.sales.acknowledged", "New sales recorded (status 201)");
-        repeats = counter("regente.sales.repeated", "Retries of sales that were already recorded (status 200)");
-        EXPORTED_REASONS.forEach(this::problemCounter);
+        acknowledged = registerCounter("regente.sales.acknowledged", "New sales recorded (status 201)");
+        repeats = registerCounter("regente.sales.repeated", "Retries of sales that were already recorded (status 200)");
+        EXPORTED_REASONS.forEach(this::registerProblemCounter);
         for (String limit : List.of("session", "address", "login")) {
-            counter(LIMITED, "Requests refused by a rate limit", "limit", limit);
+            registerCounter(LIMITED, "Requests refused by a rate limit", "limit", limit);
         }
         for (String why : List.of("slow", "memory")) {
-            counter(DROPPED, "Connections closed because the client read or wrote too slowly", "why", why);
+            registerCounter(DROPPED, "Connections closed because the client read or wrote too slowly", "why", why);
         }
-        gauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
-        gauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
-        gauge("regente.term", "The term of the known leader", () -> {
+        registerGauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
+        registerGauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
+        registerGauge("regente.term", "The term of the known leader", () -> {
             ClusterStatus status = log.status();
             return status.leader().isPresent() ? status.term() : 0;
         });
-        gauge("regente.log.index", "The last index of this node's log", () -> ownIndex(log.status()));
-        gauge("regente.applied.index", "The last log entry applied to this node's database", database::applied);
-        gauge(
+        registerGauge("regente.log.index", "The last index of this node's log", () -> findOwnIndex(log.status()));
+        registerGauge("regente.applied.index", "The last log entry applied to this node's database", database::applied);
+        registerGauge(
                 "regente.data.age.seconds",
                 "Seconds since this node's data was last known to be up to date",
-                () -> ageSeconds(log.status()));
-        gauge(
+                () -> toAgeSeconds(log.status()));
+        registerGauge(
                 "regente.trouble",
                 "1 if this node is running but can neither coordinate nor answer queries",
                 () -> log.status().trouble().isPresent() ? 1 : 0);
-        gauge(
+        registerGauge(
                 "regente.mute",
                 "1 if this node is non-voting",
                 () -> health.nonVotingReason().isPresent() ? 1 : 0);
-        gauge(
+        registerGauge(
                 "regente.node.certificate.expiry.seconds",
                 "When the certificate for connections between nodes expires, in seconds since 1970",
                 () -> health.nodeCertificateExpiry()
@@ -107,13 +107,13 @@ public final class Metrics {
                         .orElse(Double.NaN));
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
-        FunctionCounter.builder("process.cpu.seconds", this, m -> processorSeconds())
+        FunctionCounter.builder("process.cpu.seconds", this, m -> readProcessorSeconds())
                 .description("Processor time of this process")
                 .register(registry);
         new UptimeMetrics().bindTo(registry);
     }
 
-    private static double processorSeconds() {
+    private static double readProcessorSeconds() {
         return ProcessHandle.current()
                 .info()
                 .totalCpuDuration()
@@ -121,32 +121,32 @@ public final class Metrics {
                 .orElse(Double.NaN);
     }
 
-    private void gauge(String name, String description, Supplier<Number> reading) {
+    private void registerGauge(String name, String description, Supplier<Number> reading) {
         Gauge.builder(name, reading).description(description).register(registry);
     }
 
-    private static double ageSeconds(ClusterStatus status) {
+    private static double toAgeSeconds(ClusterStatus status) {
         return status.ageMillis().isPresent() ? status.ageMillis().getAsLong() / 1000.0 : Double.NaN;
     }
 
-    private static double lag(ClusterStatus status, ClusterStatus.Node node) {
+    private static double computeLag(ClusterStatus status, ClusterStatus.Node node) {
         return node.lastIndex().isPresent()
                 ? Math.max(0, status.highestIndex() - node.lastIndex().getAsLong())
                 : Double.NaN;
     }
 
-    private static double clockOffset(ClusterStatus status, NodeId id) {
+    private static double findClockOffset(ClusterStatus status, NodeId id) {
         Duration offset = status.clocks().offsets().get(id);
         return offset == null ? Double.NaN : offset.toMillis() / 1000.0;
     }
 
-    private static long ownIndex(ClusterStatus status) {
+    private static long findOwnIndex(ClusterStatus status) {
         return status.node(status.self())
                 .map(node -> node.lastIndex().orElse(0))
                 .orElse(0L);
     }
 
-    private static List<MultiGauge.Row<?>> rows(
+    private static List<MultiGauge.Row<?>> createRows(
             ClusterStatus status, String tag, ToDoubleFunction<ClusterStatus.Node> reading) {
         List<MultiGauge.Row<?>> rows = new ArrayList<>();
         for (ClusterStatus.Node node : status.nodes()) {
@@ -159,16 +159,16 @@ public final class Metrics {
         (repeat ? repeats : acknowledged).increment();
     }
 
-    private Counter counter(String name, String description, String... tags) {
+    private Counter registerCounter(String name, String description, String... tags) {
         return Counter.builder(name).description(description).tags(tags).register(registry);
     }
 
-    private Counter problemCounter(String reason) {
-        return counter("regente.refusals", "Requests answered with an error", "reason", reason);
+    private Counter registerProblemCounter(String reason) {
+        return registerCounter("regente.refusals", "Requests answered with an error", "reason", reason);
     }
 
     public void countProblem(String reason) {
-        problemCounter(reason).increment();
+        registerProblemCounter(reason).increment();
     }
 
     /** Counts a request over a rate limit: {@code session}, {@code address} or {@code login}. */
@@ -184,8 +184,8 @@ public final class Metrics {
         registry.counter(DROPPED, "why", reason).increment();
     }
 
-    public void addExpiryOf(HttpsCertificate certificate) {
-        gauge(
+    public void registerExpiryGauge(HttpsCertificate certificate) {
+        registerGauge(
                 "regente.https.certificate.expiry.seconds",
                 "When the HTTPS certificate expires, in seconds since 1970",
                 () -> certificate.validUntil().getEpochSecond());
@@ -202,10 +202,10 @@ public final class Metrics {
     }
 
     public String scrape() {
-        // The members may have changed.
+        // Register the gauges of each node again, because the cluster's members may have changed.
         ClusterStatus status = log.status();
-        lags.register(rows(status, "node", node -> lag(status, node)), true);
-        clocks.register(rows(status, "clock", node -> clockOffset(status, node.id())), true);
+        lags.register(createRows(status, "node", node -> computeLag(status, node)), true);
+        clocks.register(createRows(status, "clock", node -> findClockOffset(status, node.id())), true);
         return registry.scrape();
     }
 }

@@ -14,8 +14,8 @@ public interface NodeHealth {
     }
 
     /**
-     * Returns why this node's log keeps it from leading, for example because it is new or far behind; empty if it does
-     * not.
+     * Returns why the state of this node's log keeps the node from becoming the leader, for example because the log is
+     * new or far behind. Returns empty if the node is eligible.
      */
     default Optional<String> ineligibleReason() {
         return Optional.empty();

@@ -7,7 +7,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 
-/** The latest election events on this node, for clients that watch it. Bounded; thread-safe. */
+/**
+ * The latest election events on this node, for clients that watch it. Only a limited number of events is kept.
+ * Thread-safe.
+ */
 public final class RecentEvents {
     private static final int CAPACITY = 200;
 
@@ -17,10 +20,10 @@ public final class RecentEvents {
     /**
      * An event.
      *
-     * @param number counted on this node since it started, from 1
+     * @param number the sequence number of the event on this node, starting at 1 when the node starts
      * @param kind {@code elected}, {@code revoked}, {@code leader}, {@code suspect}, {@code explain}, ...
      * @param node the node that the event is about; 0 for none
-     * @param term the leader's term or the token; 0 for none
+     * @param term the leader's term or fencing token; 0 for none
      * @param text the reason or the explanation; may be empty
      */
     public record Line(long number, Instant at, String kind, int node, long term, String text) {}
@@ -43,7 +46,7 @@ public final class RecentEvents {
     }
 
     /** Returns the last {@code limit} events after this number that are still kept, the oldest first. */
-    public synchronized List<Line> after(long number, int limit) {
+    public synchronized List<Line> listAfter(long number, int limit) {
         List<Line> found = lines.stream().filter(line -> line.number() > number).toList();
         return found.subList(Math.max(0, found.size() - limit), found.size());
     }

@@ -33,14 +33,14 @@ public record RouteContext(
         Optional<DemoControls> demo) {
 
     /** Returns the present time, such as {@code 2026-12-22T10:33:25-03:00}. */
-    public String now() {
+    public String formatNow() {
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(zone));
     }
 
     /** Returns the user of a session, unless it is unknown on this node or has expired. */
-    public Optional<User> sessionUser(Value.Bytes session) {
-        return database.login(session)
+    public Optional<User> findSessionUser(Value.Bytes session) {
+        return database.findLogin(session)
                 .filter(login -> login.expiresMillis() > clock.millis())
                 .map(SalesData.Login::user);
     }

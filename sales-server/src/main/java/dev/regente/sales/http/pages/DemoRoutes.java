@@ -27,14 +27,14 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
     private static final long RESPONSE_MILLIS = 100;
 
     public void addTo(RouteTable routes) {
-        routes.post("/api/demo/pause", this::pause)
-                .post("/api/demo/kill", exchange -> runOnTarget(exchange, demo::kill))
-                .post("/api/demo/restart", this::restart);
+        routes.addPost("/api/demo/pause", this::pause)
+                .addPost("/api/demo/kill", exchange -> runOnTarget(exchange, demo::kill))
+                .addPost("/api/demo/restart", this::restart);
     }
 
-    /** {@code POST /api/demo/pause?node= {seconds}}. */
+    /** {@code POST /api/demo/pause?node= {seconds}}: pauses a node for the given time. */
     private CompletionStage<?> pause(Exchange exchange) {
-        long seconds = JsonBody.of(exchange, "seconds").number("seconds");
+        long seconds = JsonBody.of(exchange, "seconds").requireNumber("seconds");
         if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
             throw Problem.of(400, "bad-seconds", "a pause must last 1 to " + MAX_PAUSE_SECONDS + " seconds");
         }
@@ -43,23 +43,23 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
 
     /** {@code POST /api/demo/restart?node=}: restarts a killed node. Any running node accepts the request. */
     private CompletionStage<?> restart(Exchange exchange) {
-        demo.restart(targetNode(exchange, log.status()).id().number());
-        return accept(exchange);
+        demo.restart(findTargetNode(exchange, log.status()).id().number());
+        return sendAccepted(exchange);
     }
 
-    private static CompletionStage<?> accept(Exchange exchange) {
-        exchange.answer(202, Json.object().put("accepted", true));
-        return exchange.answered();
+    private static CompletionStage<?> sendAccepted(Exchange exchange) {
+        exchange.answer(202, Json.newObject().put("accepted", true));
+        return exchange.whenAnswered();
     }
 
     /** Runs the action if it is for this node; otherwise forwards the request. */
     private CompletionStage<?> runOnTarget(Exchange exchange, Runnable action) {
         ClusterStatus status = log.status();
-        ClusterStatus.Node target = targetNode(exchange, status);
+        ClusterStatus.Node target = findTargetNode(exchange, status);
         if (status.self().equals(target.id())) {
             CompletableFuture.delayedExecutor(RESPONSE_MILLIS, TimeUnit.MILLISECONDS)
                     .execute(action);
-            return accept(exchange);
+            return sendAccepted(exchange);
         }
         URI address = target.http()
                 .orElseThrow(() -> Problem.of(404, "unknown-node", "the address of " + target.id() + " is not known"));
@@ -69,7 +69,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         return forwarding.forward(exchange, address, () -> false);
     }
 
-    private static ClusterStatus.Node targetNode(Exchange exchange, ClusterStatus status) {
+    private static ClusterStatus.Node findTargetNode(Exchange exchange, ClusterStatus status) {
         String text = exchange.queryParam("node");
         NodeId target = text == null
                 ? status.self()

@@ -56,21 +56,22 @@ public final class PageRoutes {
         VIEWER.forEach(name -> files.put(name, loadFromViewer(name)));
     }
 
-    private Page file(String name) {
+    private Page findFile(String name) {
         boolean isThere = files.containsKey(name)
                 || (name.matches("[a-z-]+[.](js|css|svg)") && PageRoutes.class.getResource(FOLDER + name) != null);
         if (!isThere) {
-            throw RouteTable.notFound();
+            throw RouteTable.createNotFound();
         }
         return files.computeIfAbsent(name, PageRoutes::load);
     }
 
     private static Page load(String name) {
-        return page(resource(PageRoutes.class, FOLDER + name), TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+        return createPage(
+                readResource(PageRoutes.class, FOLDER + name), TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
     }
 
     /** Reads a file from the class path. */
-    public static byte[] resource(Class<?> owner, String name) {
+    public static byte[] readResource(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
             if (in == null) {
                 throw new IllegalStateException("the file " + name + " is missing from the program: build it again");
@@ -82,26 +83,26 @@ public final class PageRoutes {
     }
 
     /**
-     * Reads a file of the viewer. It is empty if the class path does not contain the viewer: the cluster page then
-     * shows no picture, and raw election events instead of explanations.
+     * Reads a file of the simulator's viewer. The result is empty if the class path does not contain the viewer: the
+     * cluster page then shows no picture, and raw election events instead of explanations.
      */
     private static Page loadFromViewer(String name) {
         String path = "/dev/regente/sim/view/" + name;
-        return page(
-                PageRoutes.class.getResource(path) == null ? new byte[0] : resource(PageRoutes.class, path),
+        return createPage(
+                PageRoutes.class.getResource(path) == null ? new byte[0] : readResource(PageRoutes.class, path),
                 TYPES.get("js"));
     }
 
-    private static Page page(byte[] bytes, String type) {
+    private static Page createPage(byte[] bytes, String type) {
         return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.sha256(bytes), 0, 8) + '"');
     }
 
     public void addTo(RouteTable routes) {
-        pages.forEach((path, page) -> routes.getQuick(path, exchange -> serve(exchange, page)));
-        routes.getQuick("/web/{name}", exchange -> serve(exchange, file(exchange.pathParam("name"))));
-        ObjectNode demo = Json.object().put("controls", services.demo().isPresent());
+        pages.forEach((path, page) -> routes.addQuickGet(path, exchange -> serve(exchange, page)));
+        routes.addQuickGet("/web/{name}", exchange -> serve(exchange, findFile(exchange.pathParam("name"))));
+        ObjectNode demo = Json.newObject().put("controls", services.demo().isPresent());
         demoAddress().ifPresent(address -> demo.put("address", address.toString()));
-        routes.getQuick("/api/demo", exchange -> exchange.answer(200, demo));
+        routes.addQuickGet("/api/demo", exchange -> exchange.answer(200, demo));
     }
 
     private Optional<URI> demoAddress() {
@@ -110,12 +111,12 @@ public final class PageRoutes {
 
     private void serve(Exchange exchange, Page page) {
         // The browser revalidates the page each time, and gets 304 while it is unchanged.
-        exchange.header("Cache-Control", "no-cache").header("ETag", page.tag());
-        exchange.header("Content-Security-Policy", contentSecurityPolicy())
-                .header("Referrer-Policy", "no-referrer")
-                .header("X-Frame-Options", "DENY")
+        exchange.setHeader("Cache-Control", "no-cache").setHeader("ETag", page.tag());
+        exchange.setHeader("Content-Security-Policy", buildContentSecurityPolicy())
+                .setHeader("Referrer-Policy", "no-referrer")
+                .setHeader("X-Frame-Options", "DENY")
                 // This lets the service worker in /web/ serve the seller's page offline.
-                .header("Service-Worker-Allowed", "/sell");
+                .setHeader("Service-Worker-Allowed", "/sell");
         if (page.tag().equals(exchange.header("If-None-Match"))) {
             exchange.answer(304, "", new byte[0]);
         } else {
@@ -123,9 +124,9 @@ public final class PageRoutes {
         }
     }
 
-    private String contentSecurityPolicy() {
-        List<String> allowed = new ArrayList<>(origins.known());
-        demoAddress().flatMap(OriginPolicy::of).ifPresent(allowed::add);
+    private String buildContentSecurityPolicy() {
+        List<String> allowed = new ArrayList<>(origins.listKnownOrigins());
+        demoAddress().flatMap(OriginPolicy::toOrigin).ifPresent(allowed::add);
         return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self' "
                 + String.join(" ", allowed)
                 + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
@@ -142,12 +143,12 @@ public final class PageRoutes {
         if (origin == null || !origins.isKnown(origin)) {
             return false;
         }
-        exchange.header("Access-Control-Allow-Origin", origin)
-                .header("Vary", "Origin")
-                .header("Access-Control-Allow-Methods", "GET, POST, DELETE")
-                .header("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
-                .header("Access-Control-Expose-Headers", "Retry-After, " + CoordinatorRouter.AGE_HEADER)
-                .header("Access-Control-Max-Age", "600");
+        exchange.setHeader("Access-Control-Allow-Origin", origin)
+                .setHeader("Vary", "Origin")
+                .setHeader("Access-Control-Allow-Methods", "GET, POST, DELETE")
+                .setHeader("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
+                .setHeader("Access-Control-Expose-Headers", "Retry-After, " + CoordinatorRouter.AGE_HEADER)
+                .setHeader("Access-Control-Max-Age", "600");
         boolean preflight = exchange.method().equals("OPTIONS");
         if (preflight) {
             exchange.answer(204, "", new byte[0]);

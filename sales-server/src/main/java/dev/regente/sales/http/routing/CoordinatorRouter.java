@@ -15,9 +15,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which node answers a request. The coordinator answers itself. Other nodes redirect the client to the
- * coordinator or forward the request there. With {@code stale=true}, a follower answers reads itself and states the age
- * of its data.
+ * Decides which node answers a request. The coordinator answers its requests directly. Other nodes redirect the client
+ * to the coordinator or forward the request there. With {@code stale=true}, a follower answers reads itself and states
+ * the age of its data.
  */
 public final class CoordinatorRouter {
     /** The header with the age of the data in milliseconds. */
@@ -32,7 +32,10 @@ public final class CoordinatorRouter {
     private final RequestForwarder forwarding;
     private final HeldRequests heldRequests;
 
-    /** A route that returns its reply, or null if it has already responded. May throw, or fail the stage. */
+    /**
+     * A route that returns its reply, or null if it has already responded. It reports an error by throwing an exception
+     * or by failing the stage.
+     */
     public interface Call {
         CompletionStage<Reply> answer(Exchange exchange);
     }
@@ -43,7 +46,7 @@ public final class CoordinatorRouter {
      * @param acceptsStale whether the client accepts this node's own data
      * @param isRepeatable whether the request may be sent to a new coordinator although the old one may have executed
      *     it
-     * @param endNanos until when the request may wait for a coordinator
+     * @param endNanos the {@link System#nanoTime} until which the request may wait for a coordinator
      */
     private record Request(Exchange exchange, Call call, boolean acceptsStale, boolean isRepeatable, long endNanos) {}
 
@@ -55,32 +58,32 @@ public final class CoordinatorRouter {
     }
 
     /** Wraps a route so that only the coordinator answers it. */
-    public RouteTable.Route onCoordinator(Call call) {
-        return routed(call, false, false);
+    public RouteTable.Route routeToCoordinator(Call call) {
+        return createRoute(call, false, false);
     }
 
     /**
      * Wraps an idempotent route so that only the coordinator answers it. After a failover the request is sent to the
      * new coordinator.
      */
-    public RouteTable.Route onCoordinatorIdempotent(Call call) {
-        return routed(call, false, true);
+    public RouteTable.Route routeIdempotentToCoordinator(Call call) {
+        return createRoute(call, false, true);
     }
 
     /** Wraps a read so that a follower may answer it too, if the client accepts stale data. */
-    public RouteTable.Route onCoordinatorOrStale(Call call) {
-        return routed(call, true, true);
+    public RouteTable.Route routeRead(Call call) {
+        return createRoute(call, true, true);
     }
 
     /**
-     * Like {@link #onCoordinatorOrStale}, but never retries on a new coordinator, because the upload may be what
+     * Like {@link #routeRead}, but never retries on a new coordinator, because the upload may be what
      * crashed the old one.
      */
-    public RouteTable.Route forUpload(Call call) {
-        return routed(call, true, false);
+    public RouteTable.Route routeUpload(Call call) {
+        return createRoute(call, true, false);
     }
 
-    private RouteTable.Route routed(Call call, boolean mayBeStale, boolean isRepeatable) {
+    private RouteTable.Route createRoute(Call call, boolean mayBeStale, boolean isRepeatable) {
         return exchange -> {
             boolean acceptsStale = mayBeStale && "true".equals(exchange.queryParam("stale"));
             return route(new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + MAX_HOLD_NANOS));
@@ -92,7 +95,7 @@ public final class CoordinatorRouter {
         Exchange exchange = request.exchange();
         if (log.serving()) {
             return answer(request)
-                    .exceptionallyCompose(failure -> isHandOff(failure) && mayHold(request)
+                    .exceptionallyCompose(failure -> isLeadershipTransfer(failure) && mayHold(request)
                             ? hold(request, true)
                             : CompletableFuture.failedFuture(failure));
         }
@@ -105,8 +108,8 @@ public final class CoordinatorRouter {
                             1,
                             "this node cannot tell how old its data is, because it has not caught up"
                                     + " with a coordinator since it started; try again"));
-            exchange.header(AGE_HEADER, Long.toString(age));
-            exchange.staleMillis(age);
+            exchange.setHeader(AGE_HEADER, Long.toString(age));
+            exchange.setStaleMillis(age);
             return answer(request);
         }
         Optional<URI> coordinator = status.leaderHttp();
@@ -116,7 +119,7 @@ public final class CoordinatorRouter {
         if (mayHold(request)) {
             return hold(request, false);
         }
-        throw noCoordinator(status);
+        throw createNoCoordinatorProblem(status);
     }
 
     private static CompletableFuture<Void> answer(Request request) {
@@ -132,8 +135,8 @@ public final class CoordinatorRouter {
                 .toCompletableFuture();
     }
 
-    private static boolean isHandOff(Throwable failure) {
-        return Problem.cause(failure) instanceof LogException refusal && refusal.leadMoving();
+    private static boolean isLeadershipTransfer(Throwable failure) {
+        return Problem.unwrapCause(failure) instanceof LogException refusal && refusal.leadMoving();
     }
 
     private boolean mayHold(Request request) {
@@ -157,17 +160,20 @@ public final class CoordinatorRouter {
         // Forwarding strips the parameter "forward", so an already forwarded request is recognized by its header.
         if (exchange.header(RequestForwarder.HOPS_HEADER) != null || "true".equals(exchange.queryParam("forward"))) {
             return forwarding
-                    .forward(exchange, coordinator, () -> hasMovedFrom(coordinator))
-                    .exceptionallyCompose(failure -> afterForward(request, Problem.cause(failure)));
+                    .forward(exchange, coordinator, () -> hasCoordinatorChanged(coordinator))
+                    .exceptionallyCompose(failure -> handleForwardFailure(request, Problem.unwrapCause(failure)));
         }
         String query = exchange.queryString() == null ? "" : "?" + exchange.queryString();
-        exchange.header("Location", baseUrl(coordinator) + exchange.path() + query)
+        exchange.setHeader("Location", toBaseUrl(coordinator) + exchange.path() + query)
                 .answer(307, "", new byte[0]);
         return CompletableFuture.completedFuture(null);
     }
 
-    /** Returns whether this node serves, or knows another coordinator than this one. */
-    private boolean hasMovedFrom(URI coordinator) {
+    /**
+     * Returns whether the coordinator is no longer the node at the address {@code coordinator}, because this node now
+     * serves as the coordinator or knows a different one.
+     */
+    private boolean hasCoordinatorChanged(URI coordinator) {
         return log.serving()
                 || log.status()
                         .leaderHttp()
@@ -176,16 +182,16 @@ public final class CoordinatorRouter {
     }
 
     /** Retries an abandoned request on the new coordinator if it is idempotent, and otherwise fails it. */
-    private CompletableFuture<Void> afterForward(Request request, Throwable failure) {
+    private CompletableFuture<Void> handleForwardFailure(Request request, Throwable failure) {
         if (failure instanceof RequestForwarder.CoordinatorMoved) {
             return request.isRepeatable()
                     ? route(request)
-                    : CompletableFuture.failedFuture(RequestForwarder.answerLost(false));
+                    : CompletableFuture.failedFuture(RequestForwarder.createResponseLostProblem(false));
         }
         return CompletableFuture.failedFuture(failure);
     }
 
-    private Problem noCoordinator(ClusterStatus status) {
+    private Problem createNoCoordinatorProblem(ClusterStatus status) {
         boolean isLeader = status.leader().filter(status.self()::equals).isPresent();
         if (isLeader && status.trouble().isPresent()) {
             return Problem.retryLater(503, "database-away", 1, status.trouble().get() + "; try again");
@@ -206,7 +212,7 @@ public final class CoordinatorRouter {
                                 .orElse("there is no coordinator at this moment; try again"));
     }
 
-    public static String baseUrl(URI uri) {
+    public static String toBaseUrl(URI uri) {
         String text = uri.toString();
         return text.endsWith("/") ? text.substring(0, text.length() - 1) : text;
     }

@@ -10,27 +10,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Holds requests while the coordinator changes. A held request continues as soon as a coordinator serves; a client that
- * was told to retry would notice only after its next pause. Held requests occupy no thread, and their number and time
- * are bounded. Thread-safe.
+ * Holds requests while the coordinator changes. A held request continues as soon as a new coordinator is available,
+ * which is sooner than a client would retry after an error. Held requests occupy no thread, and both their number and
+ * their waiting time are limited. Thread-safe.
  */
 final class HeldRequests {
     private static final int MAX_HELD = 1_000;
     private static final long POLL_MILLIS = 1;
     /**
-     * How long to wait before retrying on the same coordinator after it refused a request during a leadership transfer,
-     * which may fail.
+     * How long to wait before retrying on the same coordinator after it refused a request during a leadership transfer.
+     * The retry is needed because the transfer may fail.
      */
     private static final long RETRY_HERE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SalesLog log;
     private final Executor threads;
-    private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<HeldRequest> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
     /** A held request. {@code refused} is true if this node, as the coordinator, has just refused it. */
-    private record Waiting(CompletableFuture<Void> known, boolean refused, long sinceNanos, long endNanos) {
+    private record HeldRequest(CompletableFuture<Void> known, boolean refused, long sinceNanos, long endNanos) {
         boolean isDone(boolean serving, boolean coordinatorKnown, long now) {
             return now - endNanos > 0
                     || ((refused && serving) ? now - sinceNanos > RETRY_HERE_NANOS : coordinatorKnown);
@@ -49,13 +49,14 @@ final class HeldRequests {
     }
 
     /**
-     * Completes when this node serves or knows which node does, at the latest at {@code endNanos}.
+     * Returns a future that completes when this node serves as the coordinator or knows which node does, and at the
+     * latest at {@code endNanos}.
      *
      * @param refused whether this node, as the coordinator, has just rejected the request because of a leadership
      *     transfer
      */
     CompletableFuture<Void> awaitCoordinator(boolean refused, long endNanos) {
-        Waiting request = new Waiting(new CompletableFuture<>(), refused, System.nanoTime(), endNanos);
+        HeldRequest request = new HeldRequest(new CompletableFuture<>(), refused, System.nanoTime(), endNanos);
         count.incrementAndGet();
         waiting.add(request);
         schedulePoll();
@@ -74,7 +75,7 @@ final class HeldRequests {
         boolean serving = log.serving();
         boolean coordinatorKnown = serving || log.status().leaderHttp().isPresent();
         long now = System.nanoTime();
-        for (Waiting request : waiting.stream()
+        for (HeldRequest request : waiting.stream()
                 .filter(each -> each.isDone(serving, coordinatorKnown, now))
                 .toList()) {
             if (waiting.remove(request)) {

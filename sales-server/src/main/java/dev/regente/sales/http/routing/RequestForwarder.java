@@ -61,7 +61,8 @@ public final class RequestForwarder {
      * @param certificate provides the authorities that signed the other nodes' certificates
      * @param proxyTrust the trusted authorities if this node has no certificate; empty for the JVM's defaults
      * @param plainAllowed whether requests may be forwarded to another machine unencrypted
-     * @param secret see {@link SalesLog#secret}
+     * @param secret the value that proves to other nodes that this node forwarded a request; see
+     *     {@link SalesLog#secret}
      * @param extraTime how much longer than usual the response may take, by request path
      */
     public RequestForwarder(
@@ -75,29 +76,32 @@ public final class RequestForwarder {
         this.secret = HexFormat.of().toHexDigits(secret);
         this.plainAllowed = plainAllowed;
         this.extraTime = extraTime;
-        this.client = proxyTrust.map(client()::sslContext).orElse(client()).build();
-        certificate.ifPresent(own ->
-                own.addListener(context -> client = client().sslContext(context).build()));
+        this.client = proxyTrust
+                .map(newClientBuilder()::sslContext)
+                .orElse(newClientBuilder())
+                .build();
+        certificate.ifPresent(own -> own.addListener(
+                context -> client = newClientBuilder().sslContext(context).build()));
     }
 
-    private HttpClient.Builder client() {
+    private HttpClient.Builder newClientBuilder() {
         return HttpClient.newBuilder()
                 .version(HttpClient.Version.HTTP_1_1)
                 .connectTimeout(CONNECT_TIMEOUT)
                 .executor(threads);
     }
 
-    private static int hops(Exchange exchange) {
+    private static int countHops(Exchange exchange) {
         String given = exchange.header(HOPS_HEADER);
         return given == null ? 0 : given.matches("[0-9]") ? Integer.parseInt(given) : MAX_HOPS;
     }
 
     /**
      * Returns whether a request may be forwarded to the coordinator: once, or up to {@link #MAX_HOPS} times if the
-     * nodes share an address and the request may have come back here.
+     * nodes share an address and the request may have come back to this node.
      */
     static boolean mayForward(Exchange exchange, ClusterStatus status) {
-        int hops = hops(exchange);
+        int hops = countHops(exchange);
         return hops == 0 || (hops < MAX_HOPS && status.leaderHttp().equals(status.ownHttp()));
     }
 
@@ -125,9 +129,9 @@ public final class RequestForwarder {
         }
         byte[] body = exchange.body();
         boolean readOnly = exchange.method().equals("GET");
-        HttpRequest.Builder request = HttpRequest.newBuilder(target(exchange, coordinator))
+        HttpRequest.Builder request = HttpRequest.newBuilder(buildTargetUri(exchange, coordinator))
                 .timeout(REQUEST_TIMEOUT.plus(extraTime.getOrDefault(exchange.path(), Duration.ZERO)))
-                .header(HOPS_HEADER, Integer.toString(hops(exchange) + 1))
+                .header(HOPS_HEADER, Integer.toString(countHops(exchange) + 1))
                 .header(SECRET_HEADER, secret)
                 .method(exchange.method(), HttpRequest.BodyPublishers.ofByteArray(body));
         for (String name : REQUEST_HEADERS) {
@@ -143,7 +147,7 @@ public final class RequestForwarder {
         abandonIfMoved(sent, answered, hasMoved);
         return answered.thenAcceptAsync(answer -> relay(exchange, answer, readOnly), threads)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        Problem.cause(failure) instanceof CoordinatorMoved moved
+                        Problem.unwrapCause(failure) instanceof CoordinatorMoved moved
                                 ? moved
                                 : toProblem(failure, readOnly)));
     }
@@ -176,7 +180,7 @@ public final class RequestForwarder {
         try (InputStream in = answer.body()) {
             body = in.readNBytes(MAX_ANSWER_BYTES + 1);
         } catch (IOException e) {
-            throw answerLost(readOnly);
+            throw createResponseLostProblem(readOnly);
         }
         if (body.length > MAX_ANSWER_BYTES) {
             throw Problem.of(
@@ -185,14 +189,14 @@ public final class RequestForwarder {
                     "the response is too large to forward; send the request directly to the coordinator");
         }
         for (String name : RESPONSE_HEADERS) {
-            answer.headers().firstValue(name).ifPresent(value -> exchange.header(name, value));
+            answer.headers().firstValue(name).ifPresent(value -> exchange.setHeader(name, value));
         }
         exchange.answer(
                 answer.statusCode(), answer.headers().firstValue("Content-Type").orElse(""), body);
     }
 
     private static RuntimeException toProblem(Throwable failure, boolean readOnly) {
-        Throwable cause = Problem.cause(failure);
+        Throwable cause = Problem.unwrapCause(failure);
         if (cause instanceof Problem problem) {
             return problem;
         }
@@ -207,10 +211,10 @@ public final class RequestForwarder {
         boolean neverSent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
         return neverSent
                 ? Problem.retryLater(503, "coordinator-unreachable", 1, "the coordinator does not answer; try again")
-                : answerLost(readOnly);
+                : createResponseLostProblem(readOnly);
     }
 
-    static Problem answerLost(boolean readOnly) {
+    static Problem createResponseLostProblem(boolean readOnly) {
         String detail = "the coordinator's response was lost";
         return readOnly
                 ? Problem.retryLater(503, "answer-lost", 1, detail + "; try again")
@@ -221,16 +225,16 @@ public final class RequestForwarder {
     }
 
     /** Returns the URI to forward to. HTTP servers accept characters in queries that HTTP clients reject. */
-    private static URI target(Exchange exchange, URI coordinator) {
+    private static URI buildTargetUri(Exchange exchange, URI coordinator) {
         try {
-            return URI.create(CoordinatorRouter.baseUrl(coordinator) + exchange.path() + query(exchange));
+            return URI.create(CoordinatorRouter.toBaseUrl(coordinator) + exchange.path() + buildQuery(exchange));
         } catch (IllegalArgumentException e) {
             throw Problem.of(400, "bad-query", "the query string contains characters that must be percent-encoded");
         }
     }
 
     /** Returns the query without the parameter {@code forward}. */
-    private static String query(Exchange exchange) {
+    private static String buildQuery(Exchange exchange) {
         if (exchange.queryString() == null) {
             return "";
         }

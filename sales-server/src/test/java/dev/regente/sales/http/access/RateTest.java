@@ -103,11 +103,11 @@ class RateTest {
 
     @Test
     void ipv6NetworkCountsAsOneCaller() {
-        assertThat(ClientIdentifier.network("192.0.2.7")).isEqualTo("192.0.2.7");
-        assertThat(ClientIdentifier.network("2001:db8:1:2::1"))
-                .isEqualTo(ClientIdentifier.network("[2001:db8:1:2:ffff::9]"));
-        assertThat(ClientIdentifier.network("2001:db8:1:2::1"))
-                .isNotEqualTo(ClientIdentifier.network("2001:db8:1:3::1"));
-        assertThat(ClientIdentifier.network("fe80::1%eth0")).isEqualTo(ClientIdentifier.network("fe80::2"));
+        assertThat(ClientIdentifier.toClientKey("192.0.2.7")).isEqualTo("192.0.2.7");
+        assertThat(ClientIdentifier.toClientKey("2001:db8:1:2::1"))
+                .isEqualTo(ClientIdentifier.toClientKey("[2001:db8:1:2:ffff::9]"));
+        assertThat(ClientIdentifier.toClientKey("2001:db8:1:2::1"))
+                .isNotEqualTo(ClientIdentifier.toClientKey("2001:db8:1:3::1"));
+        assertThat(ClientIdentifier.toClientKey("fe80::1%eth0")).isEqualTo(ClientIdentifier.toClientKey("fe80::2"));
     }
 }

@@ -29,7 +29,7 @@ class ExchangeTest {
     void writeToEndedExchangeFailsItsResultWithoutThrowing() {
         CompletableFuture<Void> written = exchange.write(false, new byte[1]).toCompletableFuture();
         assertThat(written).isCompletedExceptionally();
-        assertThatThrownBy(exchange.answered().toCompletableFuture()::join)
+        assertThatThrownBy(exchange.whenAnswered().toCompletableFuture()::join)
                 .hasRootCauseInstanceOf(NullPointerException.class);
     }
 

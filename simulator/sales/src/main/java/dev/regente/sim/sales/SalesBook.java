@@ -73,12 +73,12 @@ class SalesBook {
 
     View read(String id) {
         if (!id.isEmpty()) {
-            return new View(state.sale(id), 0, 0);
+            return new View(state.findSale(id), 0, 0);
         }
         long count = 0;
         long cents = 0;
         for (String each : ids) {
-            Sale sale = state.sale(each).orElseThrow();
+            Sale sale = state.findSale(each).orElseThrow();
             if (sale.voided().isEmpty()) {
                 count++;
                 cents += sale.amount().value();
@@ -89,7 +89,7 @@ class SalesBook {
 
     Value toValue() {
         return Value.seq(ids, id -> {
-            Sale sale = state.sale(id).orElseThrow();
+            Sale sale = state.findSale(id).orElseThrow();
             return Value.rec("sale")
                     .with("id", id)
                     .with("cents", sale.amount().value())
@@ -102,7 +102,7 @@ class SalesBook {
         for (Value each : ((Value.Seq) saved).items()) {
             Value.Rec rec = (Value.Rec) each;
             Sale sale = sale(rec.text("id"), rec.num("cents"));
-            state.add(rec.flag("voided") ? sale.voidedBy(VOIDING) : sale);
+            state.add(rec.flag("voided") ? sale.withVoiding(VOIDING) : sale);
             ids.add(sale.id());
         }
     }
