@@ -144,7 +144,7 @@ public final class SalesDatabase implements SalesData {
                     throw new DatabaseException(
                             "entry " + entry.index() + " cannot follow entry " + last + ": there is a gap in the log");
                 }
-                Outcome outcome = new Outcome(entry.index(), decision(entry));
+                Outcome outcome = new Outcome(entry.index(), applyCommand(entry));
                 decided = new Position(entry.term(), entry.index());
                 onOutcome.accept(outcome);
             }
@@ -181,7 +181,7 @@ public final class SalesDatabase implements SalesData {
         committed = decided;
     }
 
-    private Optional<Decision> decision(CommittedEntry entry) {
+    private Optional<Decision> applyCommand(CommittedEntry entry) {
         if (entry.payload().length() == 0) {
             return Optional.empty();
         }

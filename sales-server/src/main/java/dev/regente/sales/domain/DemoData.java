@@ -38,7 +38,7 @@ public final class DemoData {
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
-    public static Command.Seed seed(String passwordHash, LocalDate today) {
+    public static Command.Seed createSeed(String passwordHash, LocalDate today) {
         Command.Seed fixed = seed(passwordHash);
         List<Sale> sales = new ArrayList<>();
         for (Sale sale : fixed.sales()) {

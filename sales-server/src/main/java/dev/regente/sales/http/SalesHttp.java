@@ -110,7 +110,7 @@ public final class SalesHttp implements AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                Threads.daemonFactory("http-worker"));
+                Threads.newDaemonFactory("http-worker"));
         workers.allowCoreThreadTimeOut(true);
         Scheduler scheduler = new ScheduledExecutorScheduler("http-timeouts", true);
         server = new Server(threads, scheduler, null);

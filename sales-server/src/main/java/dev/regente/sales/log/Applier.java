@@ -31,7 +31,10 @@ import java.util.function.Consumer;
 final class Applier {
     private static final QueuedLog LOG = QueuedLog.of(Applier.class).onAllThreads();
     private static final int MAX_BATCH = 1024;
-    /** How long a transaction collects entries. Stale reads may miss a sale for this long after its answer. */
+    /**
+     * How long a transaction collects entries. A read that accepts stale data may miss a sale for up to this time after
+     * the sale was acknowledged.
+     */
     private static final long BATCH_NANOS = 50_000_000;
     /** Pause between two attempts to use a database that another program locks. */
     private static final long RETRY_MILLIS = 100;
@@ -59,31 +62,31 @@ final class Applier {
     private volatile boolean idle;
 
     /**
-     * The total bytes of all entries received. This field and {@link #decidedBytes} each have a single writer thread.
+     * The total bytes of all entries received. This field and {@link #appliedBytes} each have a single writer thread.
      */
     private volatile long receivedBytes;
 
-    private volatile long decidedBytes;
+    private volatile long appliedBytes;
 
     private final Thread thread;
-    /** Steps taken from the queue, but not done yet. */
+    /** The steps that were taken from the queue but have not been carried out yet. */
     private final Deque<Step> pending = new ArrayDeque<>();
     /** The entries applied in the open transaction. They are applied again if the commit fails. */
     private final List<Step> uncommitted = new ArrayList<>();
 
     private final List<DeferredOutcome> deferred = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
-    /** When the open transaction must be committed. */
+    /** The {@link System#nanoTime} at which the open transaction must be committed. */
     private long commitAtNanos;
 
     /** Why entries cannot be applied at the moment; empty if they can. */
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> blockedReason = Optional.empty();
 
-    private long troubleSinceNanos;
+    private long blockedSinceNanos;
     private volatile boolean ended;
 
     /**
-     * Creates an applier; {@link #start} starts it. All callbacks run on its own thread.
+     * Creates an applier; {@link #start} starts it. All callbacks run on the applier's thread.
      *
      * @param onApplied receives the outcome of each request of this node
      * @param onLocked called once when another program locks the database, so that waiting callers can try another node
@@ -99,7 +102,7 @@ final class Applier {
         this.onApplied = onApplied;
         this.onLocked = onLocked;
         this.onFailure = onFailure;
-        this.thread = Threads.daemon(name, this::run);
+        this.thread = Threads.newDaemon(name, this::run);
     }
 
     void start() {
@@ -127,14 +130,14 @@ final class Applier {
     }
 
     /** Returns the bytes of the entries that were received and are not applied yet. Thread-safe. */
-    long backlog() {
-        long done = decidedBytes;
+    long backlogBytes() {
+        long done = appliedBytes;
         return receivedBytes - done;
     }
 
     /** Returns why entries cannot be applied at the moment; empty if they can. Thread-safe. */
-    Optional<String> trouble() {
-        return trouble;
+    Optional<String> blockedReason() {
+        return blockedReason;
     }
 
     /** Runs an action after all entries queued so far are applied. */
@@ -152,10 +155,10 @@ final class Applier {
 
     private void run() {
         while (!ended) {
-            collect();
+            collectSteps();
             try {
-                process();
-                clearTrouble();
+                processPendingSteps();
+                clearBlockedReason();
             } catch (DatabaseException e) {
                 if (!e.isRetryable()) {
                     LOG.error("Cannot apply the log to the database: {}", e.getMessage());
@@ -174,7 +177,7 @@ final class Applier {
     }
 
     /** Collects steps until a caller waits for one of them, or the transaction must be committed. */
-    private void collect() {
+    private void collectSteps() {
         if (pending.isEmpty() && !database.hasUncommitted()) {
             awaitStep();
             commitAtNanos = System.nanoTime() + BATCH_NANOS;
@@ -202,7 +205,7 @@ final class Applier {
         }
     }
 
-    /** Sleeps for this time; may return early. */
+    /** Sleeps for at most {@code nanos} nanoseconds. It returns earlier if another thread wakes this one. */
     private void sleep(long nanos) {
         LockSupport.parkNanos(this, nanos);
         if (Thread.interrupted()) {
@@ -210,9 +213,9 @@ final class Applier {
         }
     }
 
-    private void process() {
+    private void processPendingSteps() {
         while (!pending.isEmpty()) {
-            decide();
+            applyNextEntries();
             Step next = pending.peek();
             if (next != null && next.action() != null) {
                 commit();
@@ -228,7 +231,7 @@ final class Applier {
     }
 
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
-    private void decide() {
+    private void applyNextEntries() {
         List<Step> entries = pending.stream()
                 .takeWhile(step -> step.action() == null)
                 .limit(MAX_BATCH)
@@ -249,10 +252,10 @@ final class Applier {
         });
         entries.forEach(step -> pending.remove());
         uncommitted.addAll(entries);
-        decidedBytes += bytes(entries);
+        appliedBytes += sumPayloadBytes(entries);
     }
 
-    private static long bytes(List<Step> entries) {
+    private static long sumPayloadBytes(List<Step> entries) {
         return entries.stream()
                 .mapToLong(step -> step.entry().payload().length())
                 .sum();
@@ -269,7 +272,7 @@ final class Applier {
     private void commit() {
         if (database.hasUncommitted()) {
             database.commit();
-            clearTrouble();
+            clearBlockedReason();
         }
         uncommitted.clear();
         deferred.forEach(each -> onApplied.accept(each.request(), each.outcome()));
@@ -282,20 +285,20 @@ final class Applier {
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     private boolean prepareRetry(String reason) {
-        decidedBytes -= bytes(uncommitted);
+        appliedBytes -= sumPayloadBytes(uncommitted);
         for (int i = uncommitted.size() - 1; i >= 0; i--) {
             pending.addFirst(uncommitted.get(i));
         }
         uncommitted.clear();
         deferred.clear();
-        if (trouble.isEmpty()) {
+        if (blockedReason.isEmpty()) {
             LOG.warn("Cannot write to the database: {}. This node keeps retrying until the lock is released", reason);
-            troubleSinceNanos = System.nanoTime();
-            trouble = Optional.of(reason);
+            blockedSinceNanos = System.nanoTime();
+            blockedReason = Optional.of(reason);
             onLocked.accept(reason);
         }
-        if (backlog() > Runtime.getRuntime().maxMemory() / BACKLOG_HEAP_DIVISOR) {
-            onFailure.accept(reason + "; " + backlog() / 1_000_000
+        if (backlogBytes() > Runtime.getRuntime().maxMemory() / BACKLOG_HEAP_DIVISOR) {
+            onFailure.accept(reason + "; " + backlogBytes() / 1_000_000
                     + " MB of sales are waiting for the lock, which is this node's memory limit. Stop"
                     + " the program that holds the lock, then restart the node");
             return false;
@@ -308,12 +311,12 @@ final class Applier {
         }
     }
 
-    private void clearTrouble() {
-        if (trouble.isPresent()) {
-            trouble = Optional.empty();
+    private void clearBlockedReason() {
+        if (blockedReason.isPresent()) {
+            blockedReason = Optional.empty();
             LOG.info(
                     "The database is no longer locked after {} s, and has applied the log up to entry {}",
-                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - troubleSinceNanos),
+                    TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - blockedSinceNanos),
                     database.applied());
         }
     }

@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  * where that matters.
  *
  * @param self this node
- * @param leader the leader, if known; it may not accept requests yet
+ * @param leader the leader, if it is known. A new leader may not be accepting requests yet
  * @param term the term of the current or last leader; 0 if this node has known none since it started
  * @param token the fencing token under which this node serves, 0 if it does not
  * @param serving whether this node is the coordinator and accepts requests
@@ -49,18 +49,21 @@ public record ClusterStatus(
             NodeId id, String address, String role, OptionalLong lastIndex, Optional<URI> http, long layout) {}
 
     /** Returns the node with this id, if it is a member. */
-    public Optional<Node> node(NodeId id) {
+    public Optional<Node> findNode(NodeId id) {
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
     /** Returns the first voter that is not known to read log entries of this format version. */
-    public Optional<Node> firstVoterUnableToRead(long layout) {
+    public Optional<Node> findVoterUnableToRead(long layout) {
         return nodes.stream()
                 .filter(node -> node.role().equals("voter") && node.layout() < layout)
                 .findFirst();
     }
 
-    /** Returns the highest known last index; the difference to a node's own is its lag. */
+    /**
+     * Returns the highest last log index that is known for any node. A node's replication lag is the difference between
+     * this index and its own.
+     */
     public long highestIndex() {
         return nodes.stream()
                 .mapToLong(node -> node.lastIndex().orElse(0))
@@ -70,11 +73,11 @@ public record ClusterStatus(
 
     /** Returns this node's advertised HTTP address. */
     public Optional<URI> ownHttp() {
-        return node(self).flatMap(Node::http);
+        return findNode(self).flatMap(Node::http);
     }
 
     /** Returns the leader's HTTP address, if the leader is another node and its address is known. */
     public Optional<URI> leaderHttp() {
-        return leader.filter(id -> !id.equals(self)).flatMap(this::node).flatMap(Node::http);
+        return leader.filter(id -> !id.equals(self)).flatMap(this::findNode).flatMap(Node::http);
     }
 }

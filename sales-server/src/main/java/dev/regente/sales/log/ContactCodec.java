@@ -42,7 +42,7 @@ public final class ContactCodec implements MessageCodec<ContactMessage> {
     public ContactMessage decode(byte[] bytes) throws MalformedMessage {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Rec rec)) {
-                throw new IllegalArgumentException("expected a record");
+                throw new IllegalArgumentException("expected an encoded record, but found another kind of value");
             }
             return switch (rec.name()) {
                 case "address" ->

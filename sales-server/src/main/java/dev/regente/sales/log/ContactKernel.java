@@ -14,10 +14,11 @@ import java.time.Duration;
 import java.util.TreeSet;
 
 /**
- * Exchanges status between the sales servers, outside the replicated log. Each node sends its HTTP address to every
- * connected peer until the peer confirms it, so that followers can redirect clients to the coordinator. The kernel also
- * sends the node's last log index once a second, reports connections, and carries snapshots and operator commands.
- * Safety does not depend on it.
+ * A kernel (a deterministic state machine) that exchanges status messages between the sales servers, outside the
+ * replicated log. Each node sends its HTTP address to every connected peer until the peer confirms it, so that
+ * followers can redirect clients to the coordinator. The kernel also sends the node's last log index once a second,
+ * reports connections, and carries snapshots and operator commands. The safety of the replicated log does not depend on
+ * this kernel.
  */
 public final class ContactKernel implements Kernel<ContactMessage>, Event.Handler<ContactMessage> {
     private static final String TIMER = "contact";
@@ -55,11 +56,11 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     public void linkUp(NodeId peer, Host<ContactMessage> host) {
         connected.add(peer);
         confirmedPeers.remove(peer);
-        host.send(peer, address());
+        host.send(peer, createAddressMessage());
         host.publish(new ContactNotice.Link(peer, true));
     }
 
-    private ContactMessage.Address address() {
+    private ContactMessage.Address createAddressMessage() {
         return new ContactMessage.Address(http, CommandCodec.NEWEST, process, state);
     }
 
@@ -73,7 +74,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     public void timerFired(String timer, Host<ContactMessage> host) {
         for (NodeId peer : connected) {
             if (!confirmedPeers.contains(peer)) {
-                host.send(peer, address());
+                host.send(peer, createAddressMessage());
             }
             // The index is sent even if it is unchanged, because the previous message may have been lost.
             host.send(peer, new ContactMessage.LogEnd(lastIndex));
@@ -100,14 +101,14 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
 
     @Override
     public void asked(Ask ask, Host<ContactMessage> host) {
-        if (ask instanceof ContactAsk.ReportLogEnd extent) {
+        if (ask instanceof ContactRequest.ReportLogEnd extent) {
             lastIndex = extent.lastIndex();
-        } else if (ask instanceof ContactAsk.ReportState change) {
+        } else if (ask instanceof ContactRequest.ReportState change) {
             state = change.state()
                     .substring(0, Math.min(MAX_CHARACTERS, change.state().length()));
             confirmedPeers.clear();
-            connected.forEach(peer -> host.send(peer, address()));
-        } else if (ask instanceof ContactAsk.Send send) {
+            connected.forEach(peer -> host.send(peer, createAddressMessage()));
+        } else if (ask instanceof ContactRequest.Send send) {
             host.send(send.to(), send.message());
         } else {
             host.explain(Explanation.of("ignored-ask").with("ask", ask));
@@ -126,15 +127,19 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
 
     @Override
     public Value save() {
-        return StateFields.save("contact", this::fields).with("http", http);
+        return StateFields.save("contact", this::saveOrRestoreFields).with("http", http);
     }
 
     @Override
     public void restore(Value saved) {
-        StateFields.restore(saved, this::fields);
+        StateFields.restore(saved, this::saveOrRestoreFields);
     }
 
-    private void fields(StateFields fields) {
+    /**
+     * Lists the fields of this kernel's state. Depending on the mode of {@code fields}, it either saves or restores
+     * them.
+     */
+    private void saveOrRestoreFields(StateFields fields) {
         fields.nodes("connected", connected);
         fields.nodes("noted", confirmedPeers);
         lastIndex = fields.number("last", lastIndex);

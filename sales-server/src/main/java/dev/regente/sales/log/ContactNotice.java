@@ -9,6 +9,6 @@ public sealed interface ContactNotice extends Notice {
     /** The connection to a peer was opened or closed. */
     record Link(NodeId peer, boolean up) implements ContactNotice {}
 
-    /** A message arrived. */
+    /** A message from a peer has arrived. */
     record Received(NodeId from, ContactMessage message) implements ContactNotice {}
 }

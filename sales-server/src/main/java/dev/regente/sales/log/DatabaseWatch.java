@@ -11,9 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Checks once a second whether this node can write to the shared database. If it cannot, the node becomes ineligible,
- * and a coordinator transfers leadership to an eligible node. If no other node is eligible, the coordinator keeps its
- * leadership. That avoids pointless failovers, and lets it continue as soon as the database is back.
+ * Checks once a second whether this node can write to the shared database. If it cannot, the node becomes ineligible
+ * for leadership, and a coordinator transfers leadership to an eligible node. If no other node is eligible, the
+ * coordinator keeps its leadership. That avoids pointless failovers, and lets it continue as soon as the database is
+ * back.
  *
  * <p>The checks run on a dedicated thread. Safety does not depend on them, because the fencing token decides who may
  * write.
@@ -24,8 +25,8 @@ final class DatabaseWatch implements AutoCloseable {
     /** The number of consecutive failed checks after which this node becomes ineligible. */
     private static final int FAILURES_BEFORE_REPORT = 2;
     /**
-     * The number of consecutive failed checks before a transfer. The extra check lets other nodes notice the same
-     * outage first.
+     * The number of consecutive failed checks before a coordinator tries to transfer its leadership. The extra check
+     * lets other nodes notice the same outage first.
      */
     private static final int FAILURES_BEFORE_HAND_OFF = 3;
     /** The longest pause between two transfer attempts, counted in checks. The pause doubles up to this limit. */
@@ -38,7 +39,7 @@ final class DatabaseWatch implements AutoCloseable {
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Thread thread;
 
-    private volatile Optional<String> trouble = Optional.empty();
+    private volatile Optional<String> unavailableReason = Optional.empty();
     private volatile long answeredNanos = System.nanoTime();
     private int failures;
     private int nextHandOffAt;
@@ -47,7 +48,7 @@ final class DatabaseWatch implements AutoCloseable {
     /**
      * Creates a watch; {@link #start} starts it.
      *
-     * @param check returns why the database cannot be written to, or empty; may block for a few seconds
+     * @param check returns why the database cannot be written to, or empty if it can; it may block for a few seconds
      * @param onLost called when the database becomes unavailable
      */
     DatabaseWatch(NodeId self, Supplier<Optional<String>> check, Runnable onLost, Election election) {
@@ -55,7 +56,7 @@ final class DatabaseWatch implements AutoCloseable {
         this.check = check;
         this.onLost = onLost;
         this.election = election;
-        this.thread = Threads.daemon("regente-" + self + "-database", this::run);
+        this.thread = Threads.newDaemon("regente-" + self + "-database", this::run);
     }
 
     void start() {
@@ -63,18 +64,18 @@ final class DatabaseWatch implements AutoCloseable {
     }
 
     /** Returns why the database is unavailable; empty if it is available. */
-    Optional<String> trouble() {
-        return trouble;
+    Optional<String> unavailableReason() {
+        return unavailableReason;
     }
 
     /** Returns how long ago the database last answered; 0 while it is available. */
     OptionalLong ageMillis() {
-        return OptionalLong.of(trouble.isEmpty() ? 0 : (System.nanoTime() - answeredNanos) / 1_000_000);
+        return OptionalLong.of(unavailableReason.isEmpty() ? 0 : (System.nanoTime() - answeredNanos) / 1_000_000);
     }
 
     private void run() {
         try {
-            Runnable check = Threads.guarded(this::runCheck);
+            Runnable check = Threads.withFailureReporting(this::runCheck);
             while (!closed.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                 check.run();
             }
@@ -100,8 +101,8 @@ final class DatabaseWatch implements AutoCloseable {
     private void onAvailable() {
         answeredNanos = System.nanoTime();
         failures = 0;
-        if (trouble.isPresent()) {
-            trouble = Optional.empty();
+        if (unavailableReason.isPresent()) {
+            unavailableReason = Optional.empty();
             election.control().request(new ElectionRequest.Eligible(true, ""));
             LOG.info("{} can reach the shared database again", self);
         }
@@ -109,8 +110,8 @@ final class DatabaseWatch implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result is reported as an event
     private void onUnavailable(String reason) {
-        boolean isNew = trouble.isEmpty();
-        trouble = Optional.of(reason);
+        boolean isNew = unavailableReason.isEmpty();
+        unavailableReason = Optional.of(reason);
         if (isNew) {
             LOG.warn("{} cannot coordinate or answer queries until the shared database is back: {}", self, reason);
             nextHandOffAt = FAILURES_BEFORE_HAND_OFF;

@@ -9,14 +9,14 @@ import java.util.concurrent.TimeUnit;
  * have all been applied on this node. One thread updates it, and any thread may read it.
  */
 final class Freshness {
-    /** The maximum age of a node's data for it to take over leadership. */
+    /** A node may take over leadership only if its data is no older than this. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /**
-     * After this long without a coordinator, a node that is catching up becomes eligible, because its log may be the
-     * best one left.
+     * If no coordinator is heard for this time, a node that is still catching up becomes eligible for leadership,
+     * because its log may be the best one left.
      */
-    private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long COORDINATOR_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A node that lacks at most this many entries when it starts does not count as catching up. */
     private static final long FEW_ENTRIES = 8;
@@ -60,7 +60,7 @@ final class Freshness {
      * active.
      */
     boolean isCatchingUp() {
-        return catchingUp && System.nanoTime() - heardAtNanos < SILENCE_NANOS;
+        return catchingUp && System.nanoTime() - heardAtNanos < COORDINATOR_TIMEOUT_NANOS;
     }
 
     /** Returns whether the data is so stale that clients would notice it if this node became the coordinator. */

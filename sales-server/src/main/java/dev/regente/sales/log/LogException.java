@@ -1,6 +1,9 @@
 package dev.regente.sales.log;
 
-/** Thrown when the log did not complete an operation. {@link #surelyNotDone} says whether it may have taken effect. */
+/**
+ * Thrown when the log did not complete an operation. {@link #isCertainlyNotDone} says whether it is certain that the
+ * operation had no effect.
+ */
 public final class LogException extends RuntimeException {
     private final boolean surelyNotDone;
     private final boolean leadMoving;
@@ -20,7 +23,7 @@ public final class LogException extends RuntimeException {
      * Creates an exception for an operation that was refused only because leadership is moving, or has moved, to
      * another node.
      */
-    public static LogException leadMoving(String reason) {
+    public static LogException leadershipMoving(String reason) {
         return new LogException(true, true, reason);
     }
 
@@ -28,17 +31,19 @@ public final class LogException extends RuntimeException {
      * Creates an exception for an operation that may have taken effect, or still may. A retry with the same id reveals
      * the outcome.
      */
-    public static LogException unknown(String reason) {
+    public static LogException unknownOutcome(String reason) {
         return new LogException(false, false, reason);
     }
 
-    /** Returns whether the operation certainly took no effect. If false, the outcome is unknown. */
-    public boolean surelyNotDone() {
+    /**
+     * Returns true if it is certain that the operation had no effect. If the result is false, the outcome is unknown.
+     */
+    public boolean isCertainlyNotDone() {
         return surelyNotDone;
     }
 
     /** Returns whether the operation failed only because another node is, or will soon be, the coordinator. */
-    public boolean leadMoving() {
+    public boolean isLeadershipMoving() {
         return leadMoving;
     }
 }

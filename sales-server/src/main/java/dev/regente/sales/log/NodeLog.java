@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 /**
  * The base class of both kinds of {@link SalesLog}. It connects the log to the election, and keeps what the nodes
  * report to each other: their HTTP addresses, their last log indexes, and why they cannot lead. Call {@link #attachTo},
- * {@link #connect}, {@link #started} and {@link #close} in that order.
+ * {@link #connectToElection}, {@link #onElectionStarted} and {@link #close} in that order.
  */
 public abstract class NodeLog implements SalesLog, AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(NodeLog.class).onAllThreads();
@@ -55,7 +55,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
     private final AtomicLong lastTerm = new AtomicLong();
     private Attachment<ContactMessage> contact;
-    /** Null until {@link #connect} sets it. */
+    /** The election of this node. It is null until {@link #connectToElection} sets it. */
     private volatile Election election;
 
     NodeLog(ElectionConfig config, NodeListener listener) {
@@ -79,12 +79,12 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     /** Sets the election. Until then there is no leader, and all requests are refused. */
-    public void connect(Election running) {
+    public void connectToElection(Election running) {
         election = running;
     }
 
     /** Called after the election has started. */
-    public abstract void started();
+    public abstract void onElectionStarted();
 
     /** Called with each event of the election, on its listener thread. */
     public void onElection(ElectionEvent event) {
@@ -107,7 +107,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     /** Compares the wall clocks of the nodes at this moment. */
-    public final ClockComparison clocks() {
+    public final ClockComparison compareClocks() {
         Election known = election;
         return known == null ? ClockComparison.of(self, Map.of(), config.clockTolerance()) : known.clocks();
     }
@@ -116,7 +116,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
      * Queues a request for an attached kernel. The supplier runs on the event loop. Returns false if the node is not
      * running or is overloaded.
      */
-    boolean ask(Attachment<?> kernel, Supplier<Ask> request) {
+    boolean sendToKernel(Attachment<?> kernel, Supplier<Ask> request) {
         return election != null && kernel.request(request);
     }
 
@@ -154,7 +154,10 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         }
     }
 
-    /** Called when a peer has restarted. {@link #logEnd} still returns what the peer reported before the restart. */
+    /**
+     * Called when a peer has restarted. {@link #reportedLastIndex} still returns what the peer reported before the
+     * restart.
+     */
     void onPeerRestarted(NodeId peer) {}
 
     /** Handles a snapshot message. Only nodes with a replicated log send them. */
@@ -173,20 +176,23 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     final boolean send(NodeId to, ContactMessage message) {
-        return ask(contact, () -> new ContactAsk.Send(to, message));
+        return sendToKernel(contact, () -> new ContactRequest.Send(to, message));
     }
 
     /** Publishes this node's last log index to its peers, within about a second. */
     final boolean reportLogEnd(long lastIndex) {
-        return ask(contact, () -> new ContactAsk.ReportLogEnd(lastIndex));
+        return sendToKernel(contact, () -> new ContactRequest.ReportLogEnd(lastIndex));
     }
 
     /** Tells the peers why this node cannot lead. An empty text means that it can. */
     public final void reportState(String state) {
-        ask(contact, () -> new ContactAsk.ReportState(state));
+        sendToKernel(contact, () -> new ContactRequest.ReportState(state));
     }
 
-    /** Sends an operator's command to the coordinator. It may be lost, so repeat it until its effect shows. */
+    /**
+     * Sends an operator's command to the coordinator. The message may be lost, so the caller must repeat it until the
+     * command's effect is visible in the database.
+     */
     public final void sendToCoordinator(Value.Bytes payload) {
         leadership()
                 .leader()
@@ -195,7 +201,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     /** Returns the last log index that a peer has reported. */
-    final OptionalLong logEnd(NodeId node) {
+    final OptionalLong reportedLastIndex(NodeId node) {
         Long end = logEnds.get(node);
         return end == null ? OptionalLong.empty() : OptionalLong.of(end);
     }
@@ -208,11 +214,11 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     /** Returns the age of this node's data; empty if unknown. */
     abstract OptionalLong ageMillis();
 
-    /** Returns the last index of this node's log, or of another's as far as known here. */
+    /** Returns the last log index of the given node, as far as this node knows it. */
     abstract OptionalLong lastIndex(NodeId node);
 
     /** Returns why this running node cannot work as the coordinator; empty if it is healthy. */
-    public abstract Optional<String> trouble();
+    public abstract Optional<String> unhealthyReason();
 
     @Override
     public final long secret() {
@@ -240,16 +246,16 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                 token,
                 token != 0,
                 ageMillis(),
-                members().entrySet().stream()
+                currentMembers().entrySet().stream()
                         .map(each -> describe(each.getKey(), each.getValue()))
                         .toList(),
-                trouble().or(this::nonMemberReason),
-                clocks());
+                unhealthyReason().or(this::describeIfNotMember),
+                compareClocks());
     }
 
     @Override
     public final Optional<String> describeMissingMajority() {
-        List<NodeId> voters = members().keySet().stream()
+        List<NodeId> voters = currentMembers().keySet().stream()
                 .filter(member -> member.role() != Roster.Role.OBSERVER)
                 .map(Roster.Member::id)
                 .toList();
@@ -263,13 +269,13 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                         + (reachable == 1 ? "is" : "are") + " reachable, and " + needed + " are needed");
     }
 
-    private Optional<String> nonMemberReason() {
-        return members().keySet().stream().anyMatch(member -> member.id().equals(self))
+    private Optional<String> describeIfNotMember() {
+        return currentMembers().keySet().stream().anyMatch(member -> member.id().equals(self))
                 ? Optional.empty()
                 : Optional.of("it is not a member of the cluster; add it with regente server add, or stop it");
     }
 
-    private Map<Roster.Member, String> members() {
+    private Map<Roster.Member, String> currentMembers() {
         Election known = election;
         if (known != null) {
             return known.control().members();

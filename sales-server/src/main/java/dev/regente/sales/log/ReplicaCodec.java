@@ -25,8 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes replica messages, each as a {@link Value} sequence: its kind, then its fields in order. A position takes two
- * items, and each entry its term and its payload.
+ * Encodes replica messages, each as a {@link Value} sequence: its kind, then its fields in order. A log position is
+ * encoded as two items, its term and its index. A log entry is also encoded as two items, its term and its payload.
  */
 public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     private static final int PROMISE = 1;
@@ -48,40 +48,40 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     public byte[] encode(ReplicaMessage message) {
         Writer out = new Writer();
         if (message instanceof Append m) {
-            out.nums(APPEND, m.term())
-                    .position(m.previous())
-                    .nums(m.commit(), m.round())
-                    .entries(m.entries());
+            out.writeNumbers(APPEND, m.term())
+                    .writePosition(m.previous())
+                    .writeNumbers(m.commit(), m.round())
+                    .writeEntries(m.entries());
         } else if (message instanceof Ack m) {
-            out.nums(ACK, m.term(), m.durable(), m.compared(), m.commit(), m.round());
+            out.writeNumbers(ACK, m.term(), m.durable(), m.compared(), m.commit(), m.round());
         } else if (message instanceof Promise m) {
-            out.nums(PROMISE, m.term());
+            out.writeNumbers(PROMISE, m.term());
         } else if (message instanceof Promised m) {
-            out.nums(PROMISED, m.term()).position(m.position());
+            out.writeNumbers(PROMISED, m.term()).writePosition(m.position());
         } else if (message instanceof Refused m) {
-            out.nums(REFUSED, m.term(), m.promised());
+            out.writeNumbers(REFUSED, m.term(), m.promised());
         } else if (message instanceof Fetch m) {
-            out.nums(FETCH, m.term()).position(m.after()).position(m.upTo());
+            out.writeNumbers(FETCH, m.term()).writePosition(m.after()).writePosition(m.upTo());
         } else if (message instanceof Fetched m) {
-            out.nums(FETCHED, m.term()).position(m.after()).entries(m.entries());
+            out.writeNumbers(FETCHED, m.term()).writePosition(m.after()).writeEntries(m.entries());
         } else if (message instanceof FetchMismatch m) {
-            out.nums(FETCH_MISMATCH, m.term()).position(m.after()).position(m.hint());
+            out.writeNumbers(FETCH_MISMATCH, m.term()).writePosition(m.after()).writePosition(m.hint());
         } else if (message instanceof FetchCompacted m) {
-            out.nums(FETCH_COMPACTED, m.term()).position(m.base());
+            out.writeNumbers(FETCH_COMPACTED, m.term()).writePosition(m.base());
         } else if (message instanceof Install m) {
-            out.nums(INSTALL, m.term()).position(m.base()).nums(m.commit(), m.round());
+            out.writeNumbers(INSTALL, m.term()).writePosition(m.base()).writeNumbers(m.commit(), m.round());
         } else if (message instanceof LogEndRequest m) {
-            out.nums(LOG_END_REQUEST, m.term(), m.nonce(), m.waits() ? 1 : 0);
+            out.writeNumbers(LOG_END_REQUEST, m.term(), m.nonce(), m.waits() ? 1 : 0);
         } else if (message instanceof LogEndReply m) {
-            out.nums(LOG_END_REPLY, m.term(), m.nonce(), m.last(), m.promised(), m.votes() ? 1 : 0);
+            out.writeNumbers(LOG_END_REPLY, m.term(), m.nonce(), m.last(), m.promised(), m.votes() ? 1 : 0);
         } else if (message instanceof FetchRefused m) {
-            out.nums(FETCH_REFUSED, m.term(), m.promised());
+            out.writeNumbers(FETCH_REFUSED, m.term(), m.promised());
         } else {
             Mismatch m = (Mismatch) message;
-            out.nums(MISMATCH, m.term())
-                    .position(m.previous())
-                    .position(m.hint())
-                    .nums(m.round());
+            out.writeNumbers(MISMATCH, m.term())
+                    .writePosition(m.previous())
+                    .writePosition(m.hint())
+                    .writeNumbers(m.round());
         }
         return ValueCodec.encode(new Value.Seq(out.items));
     }
@@ -104,28 +104,29 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     }
 
     private static ReplicaMessage read(Reader in) {
-        long kind = in.num();
-        long term = in.num();
+        long kind = in.readNumber();
+        long term = in.readNumber();
         return switch ((int) kind) {
             case PROMISE -> new Promise(term);
-            case PROMISED -> new Promised(term, in.position());
-            case REFUSED -> new Refused(term, in.num());
-            case FETCH -> new Fetch(term, in.position(), in.position());
-            case FETCHED -> new Fetched(term, in.position(), in.entries());
-            case FETCH_MISMATCH -> new FetchMismatch(term, in.position(), in.position());
-            case FETCH_REFUSED -> new FetchRefused(term, in.num());
-            case FETCH_COMPACTED -> new FetchCompacted(term, in.position());
-            case INSTALL -> new Install(term, in.position(), in.num(), in.num());
-            case LOG_END_REQUEST -> new LogEndRequest(in.num(), in.num() != 0);
-            case LOG_END_REPLY -> new LogEndReply(in.num(), in.num(), in.num(), in.num() != 0);
+            case PROMISED -> new Promised(term, in.readPosition());
+            case REFUSED -> new Refused(term, in.readNumber());
+            case FETCH -> new Fetch(term, in.readPosition(), in.readPosition());
+            case FETCHED -> new Fetched(term, in.readPosition(), in.readEntries());
+            case FETCH_MISMATCH -> new FetchMismatch(term, in.readPosition(), in.readPosition());
+            case FETCH_REFUSED -> new FetchRefused(term, in.readNumber());
+            case FETCH_COMPACTED -> new FetchCompacted(term, in.readPosition());
+            case INSTALL -> new Install(term, in.readPosition(), in.readNumber(), in.readNumber());
+            case LOG_END_REQUEST -> new LogEndRequest(in.readNumber(), in.readNumber() != 0);
+            case LOG_END_REPLY ->
+                new LogEndReply(in.readNumber(), in.readNumber(), in.readNumber(), in.readNumber() != 0);
             case APPEND -> {
-                Position previous = in.position();
-                long commit = in.num();
-                long round = in.num();
-                yield new Append(term, previous, in.entries(), commit, round);
+                Position previous = in.readPosition();
+                long commit = in.readNumber();
+                long round = in.readNumber();
+                yield new Append(term, previous, in.readEntries(), commit, round);
             }
-            case ACK -> new Ack(term, in.num(), in.num(), in.num(), in.num());
-            case MISMATCH -> new Mismatch(term, in.position(), in.position(), in.num());
+            case ACK -> new Ack(term, in.readNumber(), in.readNumber(), in.readNumber(), in.readNumber());
+            case MISMATCH -> new Mismatch(term, in.readPosition(), in.readPosition(), in.readNumber());
             default -> throw new IllegalArgumentException("unknown message type " + kind);
         };
     }
@@ -133,18 +134,18 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     private static final class Writer {
         private final List<Value> items = new ArrayList<>();
 
-        Writer nums(long... values) {
+        Writer writeNumbers(long... values) {
             for (long value : values) {
                 items.add(Value.of(value));
             }
             return this;
         }
 
-        Writer position(Position position) {
-            return nums(position.term(), position.index());
+        Writer writePosition(Position position) {
+            return writeNumbers(position.term(), position.index());
         }
 
-        Writer entries(List<Entry> entries) {
+        Writer writeEntries(List<Entry> entries) {
             for (Entry entry : entries) {
                 items.add(Value.of(entry.term()));
                 items.add(entry.payload());
@@ -161,8 +162,8 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             this.items = items;
         }
 
-        long num() {
-            if (take() instanceof Value.Num num) {
+        long readNumber() {
+            if (nextItem() instanceof Value.Num num) {
                 // No number of the protocol can be negative.
                 if (num.value() < 0) {
                     throw new IllegalArgumentException("a number is negative");
@@ -172,16 +173,16 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             throw new IllegalArgumentException("expected a number");
         }
 
-        Position position() {
-            return new Position(num(), num());
+        Position readPosition() {
+            return new Position(readNumber(), readNumber());
         }
 
-        /** Reads all remaining items. */
-        List<Entry> entries() {
+        /** Reads all remaining items as log entries. */
+        List<Entry> readEntries() {
             List<Entry> entries = new ArrayList<>();
             while (next < items.size()) {
-                long term = num();
-                if (!(take() instanceof Value.Bytes payload)) {
+                long term = readNumber();
+                if (!(nextItem() instanceof Value.Bytes payload)) {
                     throw new IllegalArgumentException("expected an entry's payload");
                 }
                 entries.add(new Entry(term, payload));
@@ -189,7 +190,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             return entries;
         }
 
-        private Value take() {
+        private Value nextItem() {
             if (next >= items.size()) {
                 throw new IllegalArgumentException("the message is truncated");
             }

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
  * Sends proposals and reads to the replica, and tracks them until they are answered. Entries proposed while the replica
  * is busy are batched into one write and one message per follower, without any added delay.
  *
- * <p>Thread-safe. As long as {@link #expire} is called regularly, every future completes in bounded time, or fails with
- * a {@link LogException}. Dependent stages run on the thread that completes the future.
+ * <p>Thread-safe. As long as {@link #failExpiredRequests} is called regularly, every future completes in bounded time,
+ * or fails with a {@link LogException}. Dependent stages run on the thread that completes the future.
  *
  * @param <T> the outcome of an entry
  */
@@ -30,11 +30,11 @@ public final class ReplicaRequests<T> {
     private static final long TIMEOUT_SECONDS = 5;
 
     /** A pending request. A failed read is always reported as not done, because it changes nothing. */
-    private record Waiting<T>(CompletableFuture<T> answer, boolean isRead, long sinceNanos) {}
+    private record PendingRequest<T>(CompletableFuture<T> answer, boolean isRead, long sinceNanos) {}
 
     private final Predicate<Supplier<Ask>> replica;
     private final AtomicLong numbers = new AtomicLong();
-    private final Map<Long, Waiting<T>> waiting = new ConcurrentHashMap<>();
+    private final Map<Long, PendingRequest<T>> waiting = new ConcurrentHashMap<>();
     private final Queue<ReplicaAsk.Propose> proposed = new ConcurrentLinkedQueue<>();
     /** Whether a request to collect the queued proposals is already waiting on the replica's event loop. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
@@ -63,7 +63,7 @@ public final class ReplicaRequests<T> {
     }
 
     private ReplicaAsk.ProposeAll drainProposals() {
-        // Reset the flag before reading the queue, so that every later proposal asks again.
+        // Reset the flag before reading the queue, so that every later proposal schedules another call of this method.
         drainScheduled.set(false);
         List<ReplicaAsk.Propose> all = new ArrayList<>();
         for (ReplicaAsk.Propose next = proposed.poll(); next != null; next = proposed.poll()) {
@@ -87,7 +87,7 @@ public final class ReplicaRequests<T> {
             return CompletableFuture.failedFuture(LogException.notDone("too many requests are already waiting"));
         }
         CompletableFuture<T> answer = new CompletableFuture<>();
-        waiting.put(request, new Waiting<>(answer, isRead, System.nanoTime()));
+        waiting.put(request, new PendingRequest<>(answer, isRead, System.nanoTime()));
         return answer;
     }
 
@@ -95,9 +95,9 @@ public final class ReplicaRequests<T> {
         fail(request, true, LogException.notDone("the node is shutting down or overloaded"));
     }
 
-    /** Completes a request; does nothing if it no longer waits. */
+    /** Completes a request with its outcome. Does nothing if the request has already completed or timed out. */
     public void complete(long request, T outcome) {
-        Waiting<T> known = waiting.remove(request);
+        PendingRequest<T> known = waiting.remove(request);
         if (known != null) {
             known.answer().complete(outcome);
         }
@@ -111,11 +111,13 @@ public final class ReplicaRequests<T> {
      *     unknown outcome
      */
     public void fail(long request, boolean surelyNotDone, LogException notDone) {
-        Waiting<T> known = waiting.remove(request);
+        PendingRequest<T> known = waiting.remove(request);
         if (known != null) {
             known.answer()
                     .completeExceptionally(
-                            surelyNotDone || known.isRead() ? notDone : LogException.unknown(notDone.getMessage()));
+                            surelyNotDone || known.isRead()
+                                    ? notDone
+                                    : LogException.unknownOutcome(notDone.getMessage()));
         }
     }
 
@@ -124,8 +126,11 @@ public final class ReplicaRequests<T> {
         waiting.keySet().forEach(request -> fail(request, false, notDone));
     }
 
-    /** Fails requests that have waited too long. One regular check of all wakes fewer threads than a timer for each. */
-    void expire() {
+    /**
+     * Fails requests that have waited too long. One periodic check of all requests wakes fewer threads than a timer for
+     * each request would.
+     */
+    void failExpiredRequests() {
         long now = System.nanoTime();
         waiting.forEach((request, each) -> {
             if (now - each.sinceNanos() > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {

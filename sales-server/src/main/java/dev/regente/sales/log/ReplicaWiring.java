@@ -15,7 +15,10 @@ import dev.regente.sales.replica.ReplicaNotice;
 import java.time.Duration;
 import java.util.List;
 
-/** Connects a replica with the election on its node, in the server and in the simulator. */
+/**
+ * Connects a replica with the leader election on the same node, by translating the events of each into requests for the
+ * other. Both the server and the simulator use it.
+ */
 public final class ReplicaWiring {
     private ReplicaWiring() {}
 
@@ -26,9 +29,9 @@ public final class ReplicaWiring {
     public static Attachment<ReplicaMessage> attachment(ReplicaKernel replica) {
         return Attachment.of("replica", replica, new ReplicaCodec())
                 .keepsAll(ReplicaLog.STORE, ReplicaKernel::replacesEarlierRecords)
-                .fromElection(ReplicaWiring::fromElection)
-                .toElection(ReplicaWiring::toElection)
-                .whenReturnedFromCopy(ReplicaAsk.Returned::new)
+                .fromElection(ReplicaWiring::toReplicaRequests)
+                .toElection(ReplicaWiring::toElectionRequests)
+                .whenReturnedFromCopy(ReplicaAsk.RestoredFromCopy::new)
                 .followsMembers(new MemberChanges() {
                     @Override
                     public List<Ask> changed(Roster members, boolean isFirstDisk) {
@@ -43,7 +46,7 @@ public final class ReplicaWiring {
     }
 
     /** Converts an event of the election to requests for the replica. */
-    public static List<Ask> fromElection(ElectionEvent event) {
+    public static List<Ask> toReplicaRequests(ElectionEvent event) {
         return switch (event.kind()) {
             case ELECTED -> List.of(new ReplicaAsk.Lead(event.term()));
             case REVOKED -> List.of(new ReplicaAsk.EndLead(event.term()));
@@ -55,7 +58,7 @@ public final class ReplicaWiring {
     }
 
     /** Converts a notice of the replica to requests for the election. */
-    public static List<ElectionRequest> toElection(Notice notice) {
+    public static List<ElectionRequest> toElectionRequests(Notice notice) {
         if (notice instanceof ReplicaNotice.TermFloor floor) {
             return List.of(new ElectionRequest.TermFloor(floor.term()));
         } else if (notice instanceof ReplicaNotice.Eligible eligible) {

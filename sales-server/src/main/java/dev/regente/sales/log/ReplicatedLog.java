@@ -37,8 +37,8 @@ import java.util.function.Consumer;
  * A {@link SalesLog} that is replicated on the nodes' own disks. The replica kernel runs next to the election and
  * publishes committed entries, and an {@link Applier} applies them to this node's database. Thread-safe.
  *
- * <p>A new coordinator starts to serve once its opening entry is applied, because its database then contains everything
- * that was ever acknowledged. It stops when the replica reports that its leadership has ended.
+ * <p>A new coordinator starts to serve once the empty entry that opens its term is applied, because its database then
+ * contains everything that was ever acknowledged. It stops when the replica reports that its leadership has ended.
  */
 public class ReplicatedLog extends NodeLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
@@ -102,7 +102,7 @@ public class ReplicatedLog extends NodeLog {
      * Creates a log that does not run yet.
      *
      * @param directory where snapshot files are stored during a transfer
-     * @param knownDisk whether this disk took part in an election before
+     * @param knownDisk whether this data directory has taken part in an election before
      * @param onFailure called with the reason when the log or the database can accept no more entries
      */
     @SuppressWarnings("this-escape") // only tests have subclasses, and nothing is called before the log runs
@@ -131,18 +131,18 @@ public class ReplicatedLog extends NodeLog {
                         knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
                 .tap(this::handleOnEventLoop)
                 .listener(this::onReplica);
-        this.requests = new ReplicaRequests<>(request -> ask(replica, request));
+        this.requests = new ReplicaRequests<>(request -> sendToKernel(replica, request));
         this.snapshots = new SnapshotTransfer(
                 database,
                 directory,
                 self.toString(),
                 Runtime.getRuntime().maxMemory() / KEPT_HEAP_DIVISOR,
                 () -> committedBytes,
-                node -> logEnd(node).orElse(0),
+                node -> reportedLastIndex(node).orElse(0),
                 this::send,
                 this::installSnapshot);
         this.scheduler =
-                Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("regente-" + self + "-looking"));
+                Executors.newSingleThreadScheduledExecutor(Threads.newDaemonFactory("regente-" + self + "-looking"));
         this.applier = new Applier(
                 "regente-" + self + "-applier", database, this::onApplied, this::onDatabaseLocked, onFailure);
     }
@@ -151,54 +151,60 @@ public class ReplicatedLog extends NodeLog {
     public ElectionBuilder attachTo(ElectionBuilder builder, URI ownHttp) {
         return super.attachTo(
                 builder.asksBeforeHandOff()
-                        .eligibleWhen(this::eligibility, ELIGIBILITY_INTERVAL, ELIGIBILITY_TIMEOUT)
+                        .eligibleWhen(this::checkEligibility, ELIGIBILITY_INTERVAL, ELIGIBILITY_TIMEOUT)
                         .attach(replica),
                 ownHttp);
     }
 
     @Override
-    public void connect(Election running) {
-        super.connect(running);
+    public void connectToElection(Election running) {
+        super.connectToElection(running);
         applier.start();
     }
 
     @Override
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
-    public void started() {
+    public void onElectionStarted() {
         scheduler.scheduleWithFixedDelay(
-                Threads.guarded(this::checkRequests), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                Threads.withFailureReporting(this::checkRequests), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         if (!knownDisk) {
-            scheduler.execute(Threads.guarded(this::pollForAdmission));
+            scheduler.execute(Threads.withFailureReporting(this::pollForAdmission));
         }
     }
 
-    /** Fails requests that have waited too long, and reports the end of this log to the others. */
+    /** Fails requests that have waited too long, and reports this node's last log index to the other nodes. */
     private void checkRequests() {
-        requests.expire();
+        requests.failExpiredRequests();
         long last = lastIndex;
         if (last != reportedIndex && reportLogEnd(last)) {
             reportedIndex = last;
         }
     }
 
-    /** Waits until the election has admitted this node, then admits the replica on a new disk. */
+    /**
+     * On a new data directory, polls until the election has admitted this node as a voter, and then tells the replica
+     * that it may vote.
+     */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     private void pollForAdmission() {
         if (mayBeUnadmitted(election().explain())) {
             try {
                 scheduler.schedule(
-                        Threads.guarded(this::pollForAdmission), ADMISSION_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                        Threads.withFailureReporting(this::pollForAdmission),
+                        ADMISSION_RETRY_MILLIS,
+                        TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("The log was closed before the election admitted this node");
             }
         } else {
-            ask(replica, ReplicaAsk.Admitted::new);
+            sendToKernel(replica, ReplicaAsk.Admitted::new);
         }
     }
 
     /**
      * Returns whether the election may not have admitted this node yet. An election that is stalled or halted cannot
-     * tell, and counts as not having admitted it, because a new disk that votes too early can lose sales.
+     * tell, and counts as not having admitted it, because a node with a new data directory that votes too early can
+     * lose sales.
      */
     static boolean mayBeUnadmitted(Explanation state) {
         return state.key().equals(Explanation.DOES_NOT_ANSWER)
@@ -222,7 +228,7 @@ public class ReplicatedLog extends NodeLog {
 
     @Override
     long servingToken() {
-        return trouble().isEmpty() ? token : 0;
+        return unhealthyReason().isEmpty() ? token : 0;
     }
 
     @Override
@@ -232,20 +238,20 @@ public class ReplicatedLog extends NodeLog {
 
     @Override
     OptionalLong lastIndex(NodeId node) {
-        return node.equals(self) ? OptionalLong.of(Math.max(lastIndex, database.applied())) : logEnd(node);
+        return node.equals(self) ? OptionalLong.of(Math.max(lastIndex, database.applied())) : reportedLastIndex(node);
     }
 
     @Override
-    public Optional<String> trouble() {
-        return contradiction.or(applier::trouble);
+    public Optional<String> unhealthyReason() {
+        return contradiction.or(applier::blockedReason);
     }
 
     /**
      * Returns whether this node may take over leadership. Its database, which trails the log, must have caught up
      * first.
      */
-    private Eligibility eligibility() {
-        return trouble()
+    private Eligibility checkEligibility() {
+        return unhealthyReason()
                 .map(Eligibility::mustNotLead)
                 .orElseGet(() -> lagsBehind()
                         ? Eligibility.notEligible("its database is still catching up with the log")
@@ -254,15 +260,15 @@ public class ReplicatedLog extends NodeLog {
 
     /**
      * Returns whether this node's database is so far behind the coordinator's log that callers would notice if this
-     * node took over leadership. False without another coordinator, as some node has to lead.
+     * node took over leadership. Returns false if there is no other coordinator, because some node has to lead.
      */
     boolean lagsBehind() {
-        // The node may briefly lose sight of the coordinator while catching up, so that check does not depend on a
-        // leader.
+        // The check isCatchingUp does not require a known leader, because the node may briefly lose contact with the
+        // coordinator while it catches up.
         boolean hasOtherLeader =
                 leadership().leader().filter(leader -> !leader.equals(self)).isPresent();
         return freshness.isCatchingUp()
-                || (hasOtherLeader && (applier.backlog() > MAX_BACKLOG_BYTES || freshness.isBehind()));
+                || (hasOtherLeader && (applier.backlogBytes() > MAX_BACKLOG_BYTES || freshness.isBehind()));
     }
 
     // ---- notices of the replica
@@ -330,7 +336,7 @@ public class ReplicatedLog extends NodeLog {
                 directory);
     }
 
-    /** Also logs recovery instructions when the election finds that this node's disk is stale. */
+    /** Also logs recovery instructions when the election finds that this node's data directory is an outdated copy. */
     @Override
     public void onElection(ElectionEvent event) {
         super.onElection(event);
@@ -364,8 +370,9 @@ public class ReplicatedLog extends NodeLog {
                     case "too-many-pending" -> "too many requests are already waiting";
                     default -> "the command is " + refused.reason().replace('-', ' ');
                 };
-        LogException notDone =
-                LEAD_MOVING.contains(refused.reason()) ? LogException.leadMoving(reason) : LogException.notDone(reason);
+        LogException notDone = LEAD_MOVING.contains(refused.reason())
+                ? LogException.leadershipMoving(reason)
+                : LogException.notDone(reason);
         requests.fail(refused.request(), refused.surelyNotDone(), notDone);
     }
 
@@ -400,7 +407,7 @@ public class ReplicatedLog extends NodeLog {
      * Fails all pending requests. Their proposals are in the log, so clients can get the outcomes from another node.
      */
     private void onDatabaseLocked(String reason) {
-        requests.failAll(LogException.leadMoving(reason));
+        requests.failAll(LogException.leadershipMoving(reason));
     }
 
     // ---- compaction and snapshots
@@ -415,25 +422,30 @@ public class ReplicatedLog extends NodeLog {
             bytesAtCompaction = committedBytes;
             entriesSinceCompaction = 0;
             // This is queued behind the committed entries, so that the database has applied them first.
-            applier.runInOrder(() -> snapshots.makeDurable(upTo -> ask(replica, () -> new ReplicaAsk.Compact(upTo))));
+            applier.runInOrder(
+                    () -> snapshots.makeDurable(upTo -> sendToKernel(replica, () -> new ReplicaAsk.Compact(upTo))));
         }
     }
 
     @Override
     void onPeerRestarted(NodeId peer) {
-        logEnd(peer).ifPresent(end -> ask(replica, () -> new ReplicaAsk.Remind(peer, end)));
+        reportedLastIndex(peer)
+                .ifPresent(end -> sendToKernel(replica, () -> new ReplicaAsk.RemindRestartedPeer(peer, end)));
     }
 
     @Override
     void onSnapshotMessage(NodeId from, ContactMessage message) {
         if (message instanceof ContactMessage.SnapshotPartRequest wanted) {
-            snapshots.serve(from, wanted);
+            snapshots.onPartRequested(from, wanted);
         } else if (message instanceof ContactMessage.SnapshotPart piece) {
-            snapshots.receive(from, piece);
+            snapshots.onPartReceived(from, piece);
         }
     }
 
-    /** Replaces the state with a snapshot of another node, between two entries. */
+    /**
+     * Replaces the database with a snapshot from another node. This happens on the applier's thread, between two
+     * entries.
+     */
     private void installSnapshot(Path copy) {
         applier.runInOrder(() -> {
             if (database.install(copy)) {
@@ -441,9 +453,9 @@ public class ReplicatedLog extends NodeLog {
             }
             Position end = database.installedSnapshotPosition();
             if (end.index() > 0) {
-                ask(replica, () -> new ReplicaAsk.Installed(end));
+                sendToKernel(replica, () -> new ReplicaAsk.Installed(end));
             }
-            snapshots.finish();
+            snapshots.finishDownload();
         });
     }
 

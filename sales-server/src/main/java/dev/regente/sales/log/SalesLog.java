@@ -23,7 +23,10 @@ public interface SalesLog {
      */
     CompletionStage<Decision> submit(Value.Bytes payload);
 
-    /** Completes once this node's database has everything that any node acknowledged before this call. */
+    /**
+     * Returns a stage that completes once this node's database contains everything that any node acknowledged before
+     * this call.
+     */
     CompletionStage<?> confirmRead();
 
     /** Returns whether this node is the coordinator and accepts requests, as in {@link #status}. */
@@ -35,10 +38,13 @@ public interface SalesLog {
      */
     long secret();
 
-    /** Returns whether this is the {@link #secret} of another node. */
+    /** Returns whether the given number is the {@link #secret} of another node. */
     boolean isSecretOfNode(long secret);
 
-    /** Says how many voters this node can reach, if they are too few to elect a coordinator; otherwise empty. */
+    /**
+     * Returns a message that says how many voters this node can reach, if they are too few to elect a coordinator.
+     * Otherwise returns empty.
+     */
     default Optional<String> describeMissingMajority() {
         return Optional.empty();
     }

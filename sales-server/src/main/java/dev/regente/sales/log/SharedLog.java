@@ -20,8 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A log in a shared database instead of a replicated one. One thread writes the commands; those that wait together go
- * into one transaction under the fencing token. A command is acknowledged when its transaction has committed.
+ * A {@link SalesLog} that is stored in a database that all nodes share, instead of being replicated. One thread writes
+ * the commands. All commands that are waiting go into one transaction, which the fencing token guards. A command is
+ * acknowledged when its transaction has committed.
  */
 public final class SharedLog extends NodeLog {
     private static final QueuedLog LOG = QueuedLog.of(SharedLog.class).onAllThreads();
@@ -29,40 +30,43 @@ public final class SharedLog extends NodeLog {
     private static final int MAX_PER_TRANSACTION = 256;
     private static final long POLL_MILLIS = 200;
 
-    /** After this many refusals, the database's higher token is assumed to date from before a reset of the cluster. */
+    /**
+     * If the database refuses this node's token this many times in a row, the higher token in the database is assumed
+     * to date from before a reset of the cluster. The election is then asked for a token above it.
+     */
     private static final int MAX_REFUSALS = 5;
 
-    private record Waiting(Value.Bytes payload, CompletableFuture<Decision> answer) {}
+    private record PendingCommand(Value.Bytes payload, CompletableFuture<Decision> answer) {}
 
     private final SharedDatabase database;
-    private final BlockingQueue<Waiting> queue = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final BlockingQueue<PendingCommand> queue = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Thread writer;
     private volatile Optional<DatabaseWatch> watch = Optional.empty();
     /** The token that the election gave to this node; 0 for none. */
     private volatile long electedToken;
     /** The token under which the database accepts writes from this node; 0 for none. */
-    private volatile long sealedToken;
+    private volatile long registeredToken;
 
     private volatile boolean ended;
     private String lastRefusal = "";
     private int refusals;
 
-    /** Creates a log on this database, which does not serve yet. */
+    /** Creates a log that is stored in the given database. It accepts no commands until this node is elected. */
     public SharedLog(ElectionConfig config, SharedDatabase database, NodeListener listener) {
         super(config, listener);
         this.database = database;
-        this.writer = Threads.daemon("regente-" + self + "-writer", this::run);
+        this.writer = Threads.newDaemon("regente-" + self + "-writer", this::run);
     }
 
     @Override
-    public void connect(Election running) {
-        super.connect(running);
+    public void connectToElection(Election running) {
+        super.connectToElection(running);
         writer.start();
     }
 
     /** Starts the periodic health check of the database. */
     @Override
-    public void started() {
+    public void onElectionStarted() {
         DatabaseWatch started = new DatabaseWatch(self, database::probeWritability, database::abortWrite, election());
         watch = Optional.of(started);
         started.start();
@@ -84,8 +88,8 @@ public final class SharedLog extends NodeLog {
     public CompletionStage<Decision> submit(Value.Bytes payload) {
         CompletableFuture<Decision> answer = new CompletableFuture<>();
         if (!serving()) {
-            answer.completeExceptionally(LogException.leadMoving("this node is not the coordinator"));
-        } else if (!queue.offer(new Waiting(payload, answer))) {
+            answer.completeExceptionally(LogException.leadershipMoving("this node is not the coordinator"));
+        } else if (!queue.offer(new PendingCommand(payload, answer))) {
             answer.completeExceptionally(LogException.notDone("too many requests are already waiting"));
         }
         return answer;
@@ -100,12 +104,12 @@ public final class SharedLog extends NodeLog {
     @Override
     long servingToken() {
         long token = electedToken;
-        return token != 0 && sealedToken == token && trouble().isEmpty() ? token : 0;
+        return token != 0 && registeredToken == token && unhealthyReason().isEmpty() ? token : 0;
     }
 
     @Override
-    public Optional<String> trouble() {
-        return watch.flatMap(DatabaseWatch::trouble);
+    public Optional<String> unhealthyReason() {
+        return watch.flatMap(DatabaseWatch::unavailableReason);
     }
 
     @Override
@@ -122,11 +126,11 @@ public final class SharedLog extends NodeLog {
     // ---- the writer
 
     private void run() {
-        List<Waiting> batch = new ArrayList<>();
+        List<PendingCommand> batch = new ArrayList<>();
         while (!ended) {
             try {
-                sealIfElected();
-                Waiting first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+                registerTokenIfElected();
+                PendingCommand first = queue.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (first != null) {
                     batch.add(first);
                     queue.drainTo(batch, MAX_PER_TRANSACTION - 1);
@@ -141,14 +145,14 @@ public final class SharedLog extends NodeLog {
         fail(batch, LogException.notDone("the node is shutting down"));
     }
 
-    private void sealIfElected() {
+    private void registerTokenIfElected() {
         long token = electedToken;
-        if (token == 0 || token == sealedToken || trouble().isPresent()) {
+        if (token == 0 || token == registeredToken || unhealthyReason().isPresent()) {
             return;
         }
         try {
             database.registerToken(token);
-            sealedToken = token;
+            registeredToken = token;
             refusals = 0;
             lastRefusal = "";
             listener.servingStarted(token, database.applied());
@@ -171,15 +175,15 @@ public final class SharedLog extends NodeLog {
         }
     }
 
-    private void write(List<Waiting> batch) {
+    private void write(List<PendingCommand> batch) {
         long token = servingToken();
         if (token == 0) {
-            fail(batch, LogException.leadMoving("this node is not the coordinator"));
+            fail(batch, LogException.leadershipMoving("this node is not the coordinator"));
             return;
         }
         try {
-            var decisions =
-                    database.apply(token, batch.stream().map(Waiting::payload).toList());
+            var decisions = database.apply(
+                    token, batch.stream().map(PendingCommand::payload).toList());
             for (int i = 0; i < batch.size(); i++) {
                 batch.get(i).answer().complete(decisions.get(i));
             }
@@ -188,15 +192,15 @@ public final class SharedLog extends NodeLog {
                     batch,
                     e.isCertainlyNotCommitted()
                             ? LogException.notDone(e.getMessage())
-                            : LogException.unknown(e.getMessage()));
+                            : LogException.unknownOutcome(e.getMessage()));
             if (e.isStaleToken()) {
-                sealedToken = 0;
+                registeredToken = 0;
                 electedToken = 0;
             }
         }
     }
 
-    private static void fail(List<Waiting> batch, LogException reason) {
+    private static void fail(List<PendingCommand> batch, LogException reason) {
         batch.forEach(waiting -> waiting.answer().completeExceptionally(reason));
     }
 

@@ -17,7 +17,8 @@ import java.util.function.ToLongFunction;
  */
 final class SnapshotReceivers {
     /**
-     * A receiver that shows no progress for this long is forgotten. Writing a few gigabytes to a slow disk takes less.
+     * A receiver that makes no progress for this time is no longer tracked. The limit is longer than a slow disk needs
+     * to write a snapshot of a few gigabytes.
      */
     static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
@@ -57,11 +58,12 @@ final class SnapshotReceivers {
         this.onGivenUp = onGivenUp;
     }
 
-    /** Adds a node that receives a snapshot which ends at this entry or later. */
+    /** Adds a node that downloads a snapshot whose last log index is {@code end} or higher. */
     void add(NodeId node, long end, long nowNanos) {
         Receiver receiver = receivers.computeIfAbsent(node, key -> new Receiver());
         receiver.needsAfter = end;
-        // This index may have been reported from a disk that is now lost, so only a higher report counts as progress.
+        // The node may have reported this index before it lost its data directory, so only a higher index counts as
+        // progress.
         receiver.logEnd = logEnds.applyAsLong(node);
         receiver.heardNanos = nowNanos;
         receiver.caughtUp = false;
@@ -80,8 +82,8 @@ final class SnapshotReceivers {
      * may be compacted.
      *
      * @param applied the index up to which the log could be compacted without receivers
-     * @return 0 if the log should not be compacted now. A compaction rewrites the entries that it keeps, so it is
-     *     skipped if it would keep more than was appended since the last call
+     * @return the index, or 0 if the log should not be compacted now. A compaction rewrites the entries that it keeps,
+     *     so it is skipped if it would keep more than was appended since the last call
      */
     long updateCompactionLimit(long applied, long nowNanos) {
         long before = growthByIndex.lastKey();

@@ -50,7 +50,7 @@ final class SnapshotTransfer implements AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Threads.daemonFactory("copies"),
+            Threads.newDaemonFactory("copies"),
             new ThreadPoolExecutor.DiscardPolicy());
 
     /** The log position of the snapshot that this node offers to its peers; empty if there is none. */
@@ -69,9 +69,9 @@ final class SnapshotTransfer implements AutoCloseable {
      * @param keptBytes the maximum size of the entries kept for nodes that download a snapshot
      * @param appendedBytes returns the bytes appended to the log since this process started
      * @param logEnds returns the last index that a node has reported
-     * @param sender sends to another node; messages may be lost
+     * @param sender sends a message to another node; the message may be lost
      * @param onComplete called on the transfer thread when a snapshot is downloaded and durable; the receiver must call
-     *     {@link #finish} afterwards
+     *     {@link #finishDownload} afterwards
      */
     SnapshotTransfer(
             SalesDatabase database,
@@ -93,10 +93,10 @@ final class SnapshotTransfer implements AutoCloseable {
         delete(incomingFile);
     }
 
-    /** Runs a task that may be lost, unless too many are waiting. */
+    /** Queues a task for the transfer thread, or drops the task if too many are already waiting. */
     private void executeOrDrop(Runnable task) {
         if (executor.getQueue().size() < MAX_QUEUED) {
-            executor.execute(Threads.guarded(task));
+            executor.execute(Threads.withFailureReporting(task));
         }
     }
 
@@ -119,7 +119,10 @@ final class SnapshotTransfer implements AutoCloseable {
 
     // ---- fetching
 
-    /** Fetches a snapshot from a node whose log no longer has the entries that this node lacks. Called repeatedly. */
+    /**
+     * Fetches a snapshot from a node whose log no longer has the entries that this node lacks. The replica requests
+     * this repeatedly until the snapshot is installed, which also retries lost parts.
+     */
     void fetch(NodeId from, long base) {
         executeOrDrop(() -> {
             boolean silent = System.nanoTime() - requestedAtNanos > RETRY_NANOS;
@@ -127,13 +130,13 @@ final class SnapshotTransfer implements AutoCloseable {
                 return;
             }
             if (!from.equals(source)) {
-                begin(from, base);
+                beginDownload(from, base);
             }
             requestPart();
         });
     }
 
-    private void begin(NodeId from, long base) {
+    private void beginDownload(NodeId from, long base) {
         LOG.info(
                 "{} needs log entries up to {} that {} has already compacted, so it downloads a snapshot",
                 self,
@@ -151,7 +154,7 @@ final class SnapshotTransfer implements AutoCloseable {
         sender.accept(source, new ContactMessage.SnapshotPartRequest(minimumIndex, incomingIndex, incomingBytes));
     }
 
-    void receive(NodeId from, ContactMessage.SnapshotPart part) {
+    void onPartReceived(NodeId from, ContactMessage.SnapshotPart part) {
         executeOrDrop(() -> {
             if (!from.equals(source) || complete) {
                 return;
@@ -165,12 +168,12 @@ final class SnapshotTransfer implements AutoCloseable {
                 delete(incomingFile);
             }
             if (part.offset() == incomingBytes) {
-                store(part);
+                storePart(part);
             }
         });
     }
 
-    private void store(ContactMessage.SnapshotPart part) {
+    private void storePart(ContactMessage.SnapshotPart part) {
         boolean last = part.offset() + part.bytes().length() >= part.total();
         try {
             // The file is synced to disk only once, when the snapshot is complete.
@@ -181,7 +184,7 @@ final class SnapshotTransfer implements AutoCloseable {
                     "Cannot store the snapshot from {}: {}. Check the free space in the data directory",
                     source,
                     e.getMessage());
-            reset();
+            resetDownload();
             return;
         }
         if (!last) {
@@ -200,16 +203,16 @@ final class SnapshotTransfer implements AutoCloseable {
             onComplete.accept(incomingFile);
         } catch (DatabaseException e) {
             LOG.error("The snapshot from {} is unusable and will be downloaded again: {}", source, e.getMessage());
-            reset();
+            resetDownload();
         }
     }
 
     /** Deletes the downloaded snapshot after it was installed or turned out to be unnecessary. */
-    void finish() {
-        executor.execute(Threads.guarded(this::reset));
+    void finishDownload() {
+        executor.execute(Threads.withFailureReporting(this::resetDownload));
     }
 
-    private void reset() {
+    private void resetDownload() {
         source = null;
         complete = false;
         incomingIndex = 0;
@@ -219,7 +222,7 @@ final class SnapshotTransfer implements AutoCloseable {
 
     // ---- sending
 
-    void serve(NodeId from, ContactMessage.SnapshotPartRequest wanted) {
+    void onPartRequested(NodeId from, ContactMessage.SnapshotPartRequest wanted) {
         executeOrDrop(() -> {
             try {
                 sendPart(from, wanted);

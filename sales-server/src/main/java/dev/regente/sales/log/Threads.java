@@ -15,7 +15,7 @@ public final class Threads {
     /**
      * Creates an unstarted thread that the server cannot work without. An exception in it is rethrown as a fatal error.
      */
-    public static Thread daemon(String name, Runnable work) {
+    public static Thread newDaemon(String name, Runnable work) {
         return newThread(name, () -> {
             try {
                 work.run();
@@ -26,7 +26,7 @@ public final class Threads {
     }
 
     /** Returns a factory of daemon threads, for an executor. */
-    public static ThreadFactory daemonFactory(String name) {
+    public static ThreadFactory newDaemonFactory(String name) {
         return work -> newThread(name, work);
     }
 
@@ -40,7 +40,7 @@ public final class Threads {
      * Wraps a task for periodic execution. An executor silently cancels a periodic task that throws, so the wrapper
      * logs exceptions and passes errors to the uncaught exception handler.
      */
-    public static Runnable guarded(Runnable task) {
+    public static Runnable withFailureReporting(Runnable task) {
         return () -> {
             try {
                 task.run();

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 /**
  * Brings a newly elected coordinator's log up to date before it serves. The coordinator asks every voter to promise
  * that it will follow no older term, and each durable promise reports where that voter's log ends. The coordinator then
- * copies entries from the most up-to-date of these logs, until its own is at least as up to date as those of a
- * majority. This is the first phase of Paxos.
+ * copies entries from the most up-to-date of these logs, until its own log is at least as up to date as those of a
+ * majority. It is then said to have adopted that log. This is the first phase of Paxos.
  */
 final class Adoption {
     private static final String ASK = "ask";
@@ -44,7 +44,10 @@ final class Adoption {
         requestPromises();
     }
 
-    /** Drops the promise of a node with a new disk, as the old disk's promise is lost. */
+    /**
+     * Discards the promise of a node whose data directory was replaced, because that node no longer remembers the
+     * promise.
+     */
     void onNewDisk(NodeId id) {
         promises.remove(id);
         if (id.equals(source)) {
@@ -77,18 +80,18 @@ final class Adoption {
      * included.
      */
     boolean isDone() {
-        if (!log.promiseDurable()) {
+        if (!log.isPromiseDurable()) {
             return false;
         }
         long counted = state.enforces(ReplicaRule.ADOPT_BEFORE_SERVING)
                 ? promises.values().stream()
-                        .filter(promised -> order().compare(promised, log.lastPosition()) <= 0)
+                        .filter(promised -> positionComparator().compare(promised, log.lastPosition()) <= 0)
                         .count()
                 : promises.size();
         return 1 + counted >= state.roster.quorum();
     }
 
-    private Comparator<Position> order() {
+    private Comparator<Position> positionComparator() {
         return state.enforces(ReplicaRule.COMPARE_LAST_TERM_FIRST)
                 ? Comparator.naturalOrder()
                 : Comparator.comparingLong(Position::index);
@@ -97,21 +100,21 @@ final class Adoption {
     /**
      * Starts to copy from the most up-to-date voter, if a majority has promised and this node's log is still behind.
      */
-    void advance() {
-        boolean majority = log.promiseDurable() && promises.size() + 1 >= state.roster.quorum();
+    void startFetchIfBehind() {
+        boolean majority = log.isPromiseDurable() && promises.size() + 1 >= state.roster.quorum();
         if (!majority || source != null || isDone()) {
             return;
         }
         Map.Entry<NodeId, Position> best = null;
         for (Map.Entry<NodeId, Position> promise : promises.entrySet()) {
-            if (best == null || order().compare(promise.getValue(), best.getValue()) > 0) {
+            if (best == null || positionComparator().compare(promise.getValue(), best.getValue()) > 0) {
                 best = promise;
             }
         }
         source = best.getKey();
         upTo = best.getValue();
         state.explain("adopting", "from", source, "term", term, "own", log.lastPosition(), "upTo", upTo);
-        fetchAfter(log.position(Math.min(log.lastIndex(), upTo.index())));
+        fetchAfter(log.positionAt(Math.min(log.lastIndex(), upTo.index())));
     }
 
     private void fetchAfter(Position position) {
@@ -152,7 +155,7 @@ final class Adoption {
             int count = promises.size() + 1;
             state.explain("promise-counted", "from", from, "term", term, "position", position, "promises", count);
         }
-        advance();
+        startFetchIfBehind();
     }
 
     private boolean isAwaited(NodeId from, Position following, String answer) {
@@ -171,8 +174,8 @@ final class Adoption {
         if (state.detectConflict(source, after, m.entries())) {
             return;
         }
-        log.store(after.index(), m.entries(), state.commit(), true, state.host);
-        Position reached = log.position(after.index() + m.entries().size());
+        log.store(after.index(), m.entries(), state.commitIndex(), true, state.host);
+        Position reached = log.positionAt(after.index() + m.entries().size());
         if (reached.index() < upTo.index()) {
             fetchAfter(reached);
         } else {
@@ -181,7 +184,7 @@ final class Adoption {
     }
 
     private void onMismatch(ReplicaMessage.FetchMismatch m) {
-        Position common = log.lastAtMost(m.hint().index(), m.hint().term());
+        Position common = log.findLastAtMost(m.hint().index(), m.hint().term());
         if (common.index() >= after.index()) {
             discardFailedSource("no-earlier-entry");
         } else {
@@ -193,7 +196,7 @@ final class Adoption {
     void resume() {
         source = null;
         state.host.stopTimer(FETCH);
-        advance();
+        startFetchIfBehind();
     }
 
     /** Discards the promise of a source that failed. That node is asked for a new promise later. */
@@ -221,9 +224,9 @@ final class Adoption {
         return true;
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         term = fields.number("term", term);
-        ReplicaState.byNode(fields, "promised", "positions", promises, Position::toValue, Position::of);
+        ReplicaState.saveOrRestoreMap(fields, "promised", "positions", promises, Position::toValue, Position::of);
         source = fields.node("source", source);
         upTo = fields.value("upTo", upTo, Position::toValue, Position::of);
         after = fields.value("after", after, Position::toValue, Position::of);

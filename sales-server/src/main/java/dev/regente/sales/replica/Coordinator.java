@@ -9,7 +9,8 @@ import java.util.List;
 
 /**
  * The coordinator (leader) role of a replica. When the election grants a token, the coordinator brings its log up to
- * date, commits an empty opening entry, and then accepts proposals and reads until its term ends.
+ * date, commits an empty entry that opens its term (the opening entry), and then accepts proposals and reads until its
+ * term ends.
  */
 final class Coordinator {
 
@@ -33,7 +34,7 @@ final class Coordinator {
                     .with("round", round);
         }
 
-        static Read of(Value.Rec rec) {
+        static Read fromValue(Value.Rec rec) {
             return new Read(rec.num("request"), rec.num("index"), rec.num("round"));
         }
     }
@@ -65,7 +66,7 @@ final class Coordinator {
         return phase == Phase.IDLE;
     }
 
-    boolean serves() {
+    boolean isServing() {
         return phase == Phase.SERVING;
     }
 
@@ -80,12 +81,12 @@ final class Coordinator {
 
     // ---- start and end of a term
 
-    /** Returns why this node cannot lead with this token; null if it can. */
-    String refusalReason(long token) {
-        if (state.isBroken()) {
+    /** Returns a reason code if this node cannot lead with the given token, or null if it can. */
+    String findRefusalReason(long token) {
+        if (state.hasWriteFailed()) {
             return "cannot-write";
         }
-        if (state.isContradicted()) {
+        if (state.hasConflict()) {
             return ReplicaNotice.Eligible.CONTRADICTED;
         }
         if (state.roster.member(state.self).role() != Roster.Role.VOTER) {
@@ -94,8 +95,8 @@ final class Coordinator {
         if (state.needsSnapshot()) {
             return ReplicaState.NEEDS_SNAPSHOT;
         }
-        boolean restarted = token == log.promised() && !state.enforces(ReplicaRule.RESTART_ENDS_TERM);
-        return token > log.promised() || restarted ? null : "term-too-small";
+        boolean restarted = token == log.promisedTerm() && !state.enforces(ReplicaRule.RESTART_ENDS_TERM);
+        return token > log.promisedTerm() || restarted ? null : "term-too-small";
     }
 
     /** Starts a term. The other voters are asked for their promises while this node's own is still being written. */
@@ -135,10 +136,10 @@ final class Coordinator {
 
     void onDurable() {
         if (phase == Phase.ADOPTING) {
-            adoption.advance();
+            adoption.startFetchIfBehind();
             openIfAdopted();
         } else if (isReplicating()) {
-            advance();
+            commitAndAdvance();
         }
     }
 
@@ -147,7 +148,7 @@ final class Coordinator {
             adoption.onAnswer(from, message);
             openIfAdopted();
         } else if (isReplicating() && replication.onAnswer(from, message)) {
-            advance();
+            commitAndAdvance();
         }
     }
 
@@ -161,23 +162,23 @@ final class Coordinator {
         openingIndex = log.lastIndex();
         state.explain("opening", "term", term, "index", openingIndex);
         replication.begin(term);
-        advance();
+        commitAndAdvance();
     }
 
     /**
      * Commits the entries that a majority has stored, then advances the reads and the leadership transfer that waited
      * for them.
      */
-    private void advance() {
-        state.advanceCommit(Math.max(state.commit(), replication.committableIndex()));
-        if (phase == Phase.OPENING && state.published() >= openingIndex) {
+    private void commitAndAdvance() {
+        state.advanceCommit(Math.max(state.commitIndex(), replication.findCommittableIndex()));
+        if (phase == Phase.OPENING && state.publishedIndex() >= openingIndex) {
             phase = Phase.SERVING;
             state.host.stopTimer(OPEN);
             state.host.publish(new ReplicaNotice.Serving(term));
         }
         if (phase == Phase.SERVING) {
             confirmReads();
-            handOff.advance();
+            handOff.checkTargetReady();
         }
     }
 
@@ -185,7 +186,7 @@ final class Coordinator {
 
     /**
      * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, unless the
-     * coordinator is still adopting a log and the snapshot is not from a higher term.
+     * coordinator is still copying missing entries (see {@link Adoption}) and the snapshot is not from a higher term.
      */
     void beforeInstall(Position position) {
         if (phase != Phase.ADOPTING || position.term() > term) {
@@ -202,12 +203,12 @@ final class Coordinator {
 
     // ---- membership changes
 
-    String membershipChangeBlocker(Roster next) {
+    String findMembershipChangeBlocker(Roster next) {
         if (!state.enforces(ReplicaRule.LOG_BEFORE_MEMBERS)) {
             return "";
         }
-        return phase == Phase.SERVING && !handOff.isRunning()
-                ? replication.membershipChangeBlocker(next)
+        return phase == Phase.SERVING && !handOff.isInProgress()
+                ? replication.findMembershipChangeBlocker(next)
                 : "the coordinator is still taking over or is transferring leadership; try again in a" + " moment";
     }
 
@@ -215,7 +216,7 @@ final class Coordinator {
         if (phase == Phase.SERVING) {
             handOff.end("other-members");
             replication.onMembersChanged();
-            advance();
+            commitAndAdvance();
         } else if (!isIdle()) {
             end("other-members");
             state.stepDown("other-members");
@@ -233,14 +234,14 @@ final class Coordinator {
     }
 
     /**
-     * Appends an empty entry for a {@link Learner}, which regains its vote once it has stored an entry newer than all
-     * logs.
+     * Appends an empty entry to help a non-voting node (see {@link Learner}). That node may vote again once it has
+     * stored an entry that is newer than the ends of all other logs.
      */
     void appendForLearner() {
-        if (phase == Phase.SERVING && !handOff.isRunning() && state.commit() == log.lastIndex()) {
+        if (phase == Phase.SERVING && !handOff.isInProgress() && state.commitIndex() == log.lastIndex()) {
             log.append(Entry.opening(term), state.host);
-            replication.pushAll();
-            advance();
+            replication.sendMissingEntriesToAll();
+            commitAndAdvance();
         }
     }
 
@@ -250,7 +251,7 @@ final class Coordinator {
     void propose(List<ReplicaAsk.Propose> proposals) {
         boolean appended = false;
         for (ReplicaAsk.Propose propose : proposals) {
-            String refusal = refusalReason(propose.payload());
+            String refusal = findRefusalReason(propose.payload());
             if (refusal == null) {
                 log.append(new Entry(term, propose.payload()), state.host);
                 state.proposals.add(new ReplicaState.Proposal(log.lastIndex(), propose.request()));
@@ -260,15 +261,15 @@ final class Coordinator {
             }
         }
         if (appended) {
-            replication.pushAll();
-            advance();
+            replication.sendMissingEntriesToAll();
+            commitAndAdvance();
         }
     }
 
-    private String refusalReason(Value.Bytes payload) {
+    private String findRefusalReason(Value.Bytes payload) {
         if (phase != Phase.SERVING) {
             return "not-serving";
-        } else if (handOff.isRunning()) {
+        } else if (handOff.isInProgress()) {
             return "handing-off";
         } else if (payload.length() == 0) {
             return "empty";
@@ -294,7 +295,7 @@ final class Coordinator {
             state.refuse(request, true, "too-many-pending");
             return;
         }
-        reads.add(new Read(request, state.commit(), replication.round() + 1));
+        reads.add(new Read(request, state.commitIndex(), replication.round() + 1));
         if (replication.confirmedRound() >= readRound) {
             readRound = replication.startRound();
         }
@@ -305,7 +306,7 @@ final class Coordinator {
         long confirmed = replication.confirmedRound();
         while (!reads.isEmpty()
                 && reads.peek().round() <= confirmed
-                && reads.peek().index() <= state.published()) {
+                && reads.peek().index() <= state.publishedIndex()) {
             Read read = reads.poll();
             state.host.publish(new ReplicaNotice.ReadConfirmed(read.request(), read.index()));
         }
@@ -345,14 +346,14 @@ final class Coordinator {
         return known;
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         phase = fields.constant("phase", phase);
         term = fields.number("term", term);
         openingIndex = fields.number("openingIndex", openingIndex);
         readRound = fields.number("readRound", readRound);
-        fields.items("reads", reads, Read::toValue, Read::of);
-        fields.part("adoption", adoption::fields);
-        fields.part("replication", replication::fields);
-        fields.part("handOff", handOff::fields);
+        fields.items("reads", reads, Read::toValue, Read::fromValue);
+        fields.part("adoption", adoption::saveOrRestoreFields);
+        fields.part("replication", replication::saveOrRestoreFields);
+        fields.part("handOff", handOff::saveOrRestoreFields);
     }
 }

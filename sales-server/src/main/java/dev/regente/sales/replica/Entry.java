@@ -28,12 +28,12 @@ public record Entry(long term, Value.Bytes payload) {
         return payload.length() + OVERHEAD_BYTES;
     }
 
-    /** Converts to a value, for disks and traces. */
+    /** Converts this entry to a {@link Value}, the form in which it is written to the journal and to traces. */
     public Value toValue() {
         return Value.rec("entry").with("term", term).with("payload", payload);
     }
 
-    /** Converts back from {@link #toValue}. */
+    /** Creates an entry from the result of {@link #toValue}. */
     public static Entry of(Value value) {
         Value.Rec rec = (Value.Rec) value;
         return new Entry(rec.num("term"), (Value.Bytes) rec.get("payload"));

@@ -24,7 +24,7 @@ final class HandOff {
         this.replication = replication;
     }
 
-    boolean isRunning() {
+    boolean isInProgress() {
         return target != null;
     }
 
@@ -33,7 +33,7 @@ final class HandOff {
         target = newTarget;
         state.explain("hand-off-begins", "target", target, "last", state.log.lastIndex());
         state.startTimer(HAND_OFF, state.config.timing().handOff());
-        advance();
+        checkTargetReady();
     }
 
     /** Ends the current transfer, if any, and reports it as abandoned even if the target was ready. */
@@ -50,13 +50,13 @@ final class HandOff {
     }
 
     /** Checks whether the target is ready. Called after each acknowledgement and commit. */
-    void advance() {
+    void checkTargetReady() {
         if (target == null || ready) {
             return;
         }
         long last = state.log.lastIndex();
         Replication.Follower follower = replication.follower(target);
-        if (state.published() < last || follower.durable < last) {
+        if (state.publishedIndex() < last || follower.durable < last) {
             return;
         }
         if (follower.commit == last) {
@@ -78,7 +78,7 @@ final class HandOff {
         return true;
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         target = fields.node("target", target);
         commitSent = fields.flag("lastWordSent", commitSent);
         ready = fields.flag("ready", ready);

@@ -7,15 +7,18 @@ import java.util.Comparator;
 import java.util.TreeMap;
 
 /**
- * Decides whether this node may vote. A node with an empty disk has lost the promises and entries of its previous disk,
- * and a disk restored from an older copy may have lost some. Voting in that state could lose committed entries.
+ * Decides whether this node may vote. In this class, "disk" means the node's data directory, and a promise is a node's
+ * commitment to follow no older term. A node with an empty disk has lost the promises and log entries of its previous
+ * disk, and a disk that was restored from an older copy may have lost some. Voting in that state could lose committed
+ * entries.
  *
  * <ul>
  *   <li>In a new cluster, the node sends nothing until the election has admitted it.
  *   <li>Otherwise the node is a learner and catches up first. It asks all other voters where their logs end, which also
- *       makes them forget what it had acknowledged. It votes again once its log is as up to date as all of theirs were,
- *       or contains a committed entry beyond all of their ends. Until then it stores entries, but promises a term only
- *       to the node with the newest log. That exception prevents a deadlock when all nodes were restored from copies.
+ *       makes them forget what it had acknowledged. It votes again once its log is as up to date as each of their logs
+ *       was, or contains a committed entry with a higher index than any of their logs had. Until then it stores
+ *       entries, but promises a term only to the node with the newest log. That exception prevents a deadlock when all
+ *       nodes were restored from copies.
  * </ul>
  */
 final class Learner {
@@ -46,12 +49,13 @@ final class Learner {
      * operator restored a database next to it. A disk restored from an empty copy does not count as new, because the
      * node may have voted after the copy was taken.
      *
-     * @param copy identifies the latest time that the disk was found to be a copy; 0 if it never was
+     * @param copy a number that identifies the last occasion on which the disk was detected to be a restored copy; 0 if
+     *     that never happened
      */
     void onStarted(long identity, boolean isNew, long copy) {
         nonce = Math.max(1, identity);
-        boolean hasReturned = copy != log.copy() && state.enforces(ReplicaRule.RETURNED_DISK_LEARNS);
-        log.setCopy(copy);
+        boolean hasReturned = copy != log.restoredCopyId() && state.enforces(ReplicaRule.RETURNED_DISK_LEARNS);
+        log.setRestoredCopyId(copy);
         if (hasReturned) {
             status = VotingStatus.LEARNS;
         } else if (log.status() == VotingStatus.WAITS && !isObserver()) {
@@ -65,7 +69,7 @@ final class Learner {
         }
         if (status != VotingStatus.VOTES) {
             boolean lacksOwn = status == VotingStatus.LEARNS && !isNew && copy != 0;
-            state.setVoting(false, lacksOwn ? ReplicaNotice.Eligible.RETURNED : status.word());
+            state.setVoting(false, lacksOwn ? ReplicaNotice.Eligible.RETURNED : status.reasonCode());
         }
         if (status == VotingStatus.LEARNS) {
             startCatchingUp(identity ^ copy);
@@ -99,11 +103,11 @@ final class Learner {
         } else if (status == VotingStatus.WAITS && !isObserver() && log.status() != null) {
             // Another disk voted under this node's id, and may have stored entries and promises that this disk lacks.
             status = VotingStatus.LEARNS;
-            state.setVoting(false, status.word());
+            state.setVoting(false, status.reasonCode());
             startCatchingUp(nonce);
         } else if (status == VotingStatus.LEARNS) {
             evaluateAnswers();
-            advance();
+            startVotingIfCaughtUp();
         }
     }
 
@@ -113,7 +117,7 @@ final class Learner {
      * @param number seeds the nonce of the requests; must differ each time this disk starts to catch up
      */
     private void startCatchingUp(long number) {
-        long mixed = (number ^ log.promised() << 32 ^ log.lastIndex()) * 0x9E3779B97F4A7C15L;
+        long mixed = (number ^ log.promisedTerm() << 32 ^ log.lastIndex()) * 0x9E3779B97F4A7C15L;
         nonce = ReplicaMessage.LogEndRequest.WANTS_POSITION + (mixed >>> 3);
         highestPeerIndex = UNKNOWN;
         answers.clear();
@@ -158,7 +162,7 @@ final class Learner {
      * newest log.
      */
     boolean canPromiseTo(NodeId candidate) {
-        return canVote() || (knowsAllLogEnds() && newestEnd().equals(ends.get(candidate)));
+        return canVote() || (knowsAllLogEnds() && findNewestLogEnd().equals(ends.get(candidate)));
     }
 
     private boolean knowsAllLogEnds() {
@@ -167,7 +171,7 @@ final class Learner {
                 && ends.keySet().containsAll(state.others);
     }
 
-    private Position newestEnd() {
+    private Position findNewestLogEnd() {
         return ends.values().stream().max(Comparator.naturalOrder()).orElse(Position.START);
     }
 
@@ -246,13 +250,13 @@ final class Learner {
         }
         highestPeerIndex = last;
         state.explain("learns", "mark", highestPeerIndex, "promised", promised);
-        if (promised > log.promised()) {
-            log.promise(promised, state.host);
+        if (promised > log.promisedTerm()) {
+            log.writePromise(promised, state.host);
         }
         if (!anyVotes && last == 0 && promised == 0) {
             startVoting("all-are-new");
         } else {
-            advance();
+            startVotingIfCaughtUp();
         }
     }
 
@@ -265,27 +269,27 @@ final class Learner {
             return false;
         }
         ends.put(from, end.position());
-        advance();
+        startVotingIfCaughtUp();
         return true;
     }
 
     /** Lets this node vote if it has caught up. Called when something was committed or became durable. */
-    void advance() {
+    void startVotingIfCaughtUp() {
         if (status != VotingStatus.LEARNS || highestPeerIndex == UNKNOWN) {
             return;
         }
-        if (state.commit() > highestPeerIndex && log.durableIndex() > highestPeerIndex) {
+        if (state.commitIndex() > highestPeerIndex && log.durableIndex() > highestPeerIndex) {
             startVoting("caught-up");
-        } else if (knowsAllLogEnds() && newestEnd().compareTo(log.position(log.durableIndex())) <= 0) {
+        } else if (knowsAllLogEnds() && findNewestLogEnd().compareTo(log.positionAt(log.durableIndex())) <= 0) {
             startVoting("as-new-as-all");
         }
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         status = fields.constant("standing", status);
         nonce = fields.number("nonce", nonce);
         highestPeerIndex = fields.number("mark", highestPeerIndex);
-        ReplicaState.byNode(
+        ReplicaState.saveOrRestoreMap(
                 fields,
                 "answered",
                 "answers",
@@ -297,7 +301,7 @@ final class Learner {
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
         // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         if (fields.optional("ended", !ends.isEmpty())) {
-            ReplicaState.byNode(fields, "ended", "ends", ends, Position::toValue, Position::of);
+            ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::of);
         } else {
             ends.clear();
         }

@@ -7,7 +7,7 @@ import dev.regente.election.kernel.Value;
  * up-to-date of two logs has the higher last term, or with equal terms the higher index.
  *
  * @param term the token under which the entry was first written; 0 before the first entry
- * @param index counted from 1; 0 before the first entry
+ * @param index the index of the entry, counted from 1; 0 before the first entry
  */
 public record Position(long term, long index) implements Comparable<Position> {
 
@@ -20,18 +20,18 @@ public record Position(long term, long index) implements Comparable<Position> {
         return byTerm != 0 ? byTerm : Long.compare(index, other.index);
     }
 
-    /** Converts to a value, for disks and traces. */
+    /** Converts this position to a {@link Value}, the form in which it is written to the journal and to traces. */
     public Value toValue() {
         return Value.rec("position").with("term", term).with("index", index);
     }
 
-    /** Converts back from {@link #toValue}. */
+    /** Creates a position from the result of {@link #toValue}. */
     public static Position of(Value value) {
         Value.Rec rec = (Value.Rec) value;
         return new Position(rec.num("term"), rec.num("index"));
     }
 
-    /** Converts back from {@link #toString}. */
+    /** Parses the result of {@link #toString}. */
     public static Position parse(String text) {
         int dot = text.indexOf('.');
         return new Position(Long.parseLong(text.substring(0, dot)), Long.parseLong(text.substring(dot + 1)));

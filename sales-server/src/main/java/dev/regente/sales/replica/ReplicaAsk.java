@@ -6,7 +6,10 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import java.util.List;
 
-/** A request from the server or the election to the replica. The answers are {@link ReplicaNotice}s. */
+/**
+ * A request that the sales server or the election makes to the replica on the same node. The replica answers with
+ * {@link ReplicaNotice}s. ({@link Ask} is the library's name for a local request to a state machine.)
+ */
 public sealed interface ReplicaAsk extends Ask {
 
     /**
@@ -15,15 +18,15 @@ public sealed interface ReplicaAsk extends Ask {
      */
     record Lead(long token) implements ReplicaAsk {}
 
-    /** The election revoked the token. Answered by {@link ReplicaNotice.NotServing} if this node led that term. */
+    /** The election revoked the token. The reply is {@link ReplicaNotice.NotServing} if this node led that term. */
     record EndLead(long token) implements ReplicaAsk {}
 
     /**
-     * Appends a payload to the log. Answered by {@link ReplicaNotice.Committed} with this request, or by {@link
-     * ReplicaNotice.RequestRefused}.
+     * Appends a payload to the log. The reply is {@link ReplicaNotice.Committed} with this request's number, or
+     * {@link ReplicaNotice.RequestRefused}.
      *
      * @param request identifies the request; at least 1, and unique within a process
-     * @param payload must not be empty
+     * @param payload the bytes to append, which must not be empty
      */
     record Propose(long request, Value.Bytes payload) implements ReplicaAsk {}
 
@@ -35,11 +38,12 @@ public sealed interface ReplicaAsk extends Ask {
     }
 
     /**
-     * Confirms that this node still leads, by a majority round that starts after this request, so that a read of the
-     * applied state is linearizable. Answered by {@link ReplicaNotice.ReadConfirmed} or {@link
-     * ReplicaNotice.RequestRefused}.
+     * Confirms that this node is still the leader, so that a read of the applied state is linearizable. A majority must
+     * answer a round of heartbeats that starts after this request. The reply is {@link ReplicaNotice.ReadConfirmed} or
+     * {@link ReplicaNotice.RequestRefused}.
      *
-     * @param request as in {@link Propose}, from the same sequence of numbers
+     * @param request identifies the request; it is taken from the same sequence of numbers as the requests of
+     *     {@link Propose}
      */
     record ConfirmRead(long request) implements ReplicaAsk {}
 
@@ -51,7 +55,7 @@ public sealed interface ReplicaAsk extends Ask {
 
     /**
      * The application's state up to this index is durable, so the log may drop the entries that led to it. A limited
-     * number is kept for followers that lag a little.
+     * number of these entries is kept for followers that are slightly behind.
      */
     record Compact(long index) implements ReplicaAsk {}
 
@@ -62,32 +66,35 @@ public sealed interface ReplicaAsk extends Ask {
     record Installed(Position position) implements ReplicaAsk {}
 
     /**
-     * The election confirmed that this node never voted with another disk. Has no effect unless the replica's status is
-     * {@link VotingStatus#WAITS}.
+     * The election confirmed that this node never voted with another data directory. Has no effect unless the replica's
+     * status is {@link VotingStatus#WAITS}.
      */
     record Admitted() implements ReplicaAsk {}
 
     /**
      * A peer restarted, and its log reached {@code lastIndex} before the restart. The replica reminds the peer of the
-     * committed part of that log. A peer that lacks those entries learns that its disk was restored from an older copy.
+     * committed part of that log. A peer that lacks those entries learns that its data directory was restored from an
+     * older copy.
      */
-    record Remind(NodeId peer, long lastIndex) implements ReplicaAsk {}
+    record RemindRestartedPeer(NodeId peer, long lastIndex) implements ReplicaAsk {}
 
     /**
      * The election found that another process may have promised terms and acknowledged entries under this node's id.
-     * The replica stops voting and catches up, as it does when its disk was restored from an older copy.
+     * The replica stops voting and catches up, as it does when its data directory was restored from an older copy.
      *
-     * @param number must differ on each request, and from the number that the other process uses
+     * @param number a number that identifies this attempt to catch up; it must differ in each request, and from the
+     *     number that the other process uses
      */
-    record Returned(long number) implements ReplicaAsk {}
+    record RestoredFromCopy(long number) implements ReplicaAsk {}
 
     /**
      * The membership has changed. Only a coordinator that is serving keeps its leadership across the change.
      *
-     * @param isFirstDisk whether this node became a voter with its current disk, and never voted with another
+     * @param isFirstDisk whether this node became a voter with its current data directory, and never voted with another
+     *     one
      */
     record Members(Roster members, boolean isFirstDisk) implements ReplicaAsk {}
 
-    /** Resumes accepting proposals. */
+    /** Cancels a leadership transfer, so that the coordinator accepts proposals again. */
     record CancelHandOff() implements ReplicaAsk {}
 }

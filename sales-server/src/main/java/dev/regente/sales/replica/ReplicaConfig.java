@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * The timeouts and size limits of a replica. Safety does not depend on them, and they may differ between nodes.
  *
- * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did;
- *     needed by recorded runs and state-space searches
+ * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did.
+ *     Replays of recorded runs and state-space searches need this
  */
 public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
@@ -22,7 +22,8 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
      * Timeouts and intervals, in nanoseconds.
      *
      * @param beat the interval between a coordinator's heartbeats, and the shortest delay before it resends
-     * @param fetch how long a new coordinator waits for the node it copies from; doubles with each timeout in a term
+     * @param fetch how long a new coordinator waits for the node from which it copies missing entries; the time doubles
+     *     with each timeout in a term
      * @param open how long a new coordinator may take to start serving before it steps down
      * @param write how long a write may take before the disk counts as too slow for a leader
      * @param handOff how long a leadership transfer may take, including the time for the target to catch up
@@ -32,9 +33,15 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
     public record Timing(long beat, long fetch, long open, long write, long handOff, long stepDown, long silence) {
         /** The defaults for a local network. */
         public static final Timing DEFAULTS = new Timing(
-                millis(50), millis(500), millis(5_000), millis(3_000), millis(2_000), millis(5_000), millis(5_000));
+                millisToNanos(50),
+                millisToNanos(500),
+                millisToNanos(5_000),
+                millisToNanos(3_000),
+                millisToNanos(2_000),
+                millisToNanos(5_000),
+                millisToNanos(5_000));
 
-        private static long millis(long n) {
+        private static long millisToNanos(long n) {
             return Duration.ofMillis(n).toNanos();
         }
     }
@@ -68,8 +75,8 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
         public Limits {
             if (entries < 1 || bytes < 1 || payloadBytes < 1 || window < 1 || pending < 1 || farBehind < 1) {
                 throw new IllegalArgumentException(
-                        "The limits entries, bytes, payloadBytes, window, pending and farBehind must each be"
-                                + " at least 1");
+                        "The limits 'entries', 'bytes', 'payloadBytes', 'window', 'pending' and 'farBehind'"
+                                + " must each be at least 1");
             }
         }
     }

@@ -20,8 +20,9 @@ import java.util.TreeMap;
  * partitions.
  *
  * <p>The node leads when an election grants it a token ({@link ReplicaAsk.Lead}), and assumes only that each token has
- * one holder. Several nodes may believe that they lead, but a majority follows at most one of them. No method blocks.
- * The kernel needs one store, {@code journal}, and the host must keep all of its records.
+ * one holder. Several nodes may believe that they lead, but a majority follows at most one of them. A node follows a
+ * leader after it has promised, durably, to accept no older term. No method blocks. The kernel needs one store,
+ * {@code journal}, and the host must keep all of its records.
  *
  * <p>The kernel does not detect duplicates. A payload that is proposed twice is committed twice, and the state machine
  * that applies the entries must handle that.
@@ -32,9 +33,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private final ReplicaVoter voter;
     private final Coordinator coordinator;
     private final Learner learner;
-    /** The nonce of the latest request from each learner. A new nonce means that the learner's disk has changed. */
+    /**
+     * The nonce of the latest request from each learner, which is a node that must catch up before it votes. A new
+     * nonce means that the learner's data directory was replaced or restored.
+     */
     private final TreeMap<NodeId, Long> learners = new TreeMap<>();
-    /** A token received before this disk was admitted; 0 if there is none. */
+    /** A token that the election granted before it admitted this node's new data directory; 0 if there is none. */
     private long postponedToken;
 
     /**
@@ -109,8 +113,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         boolean isNew = log.isNew();
         state.onStarted();
         learner.onStarted(identity, isNew, restored.copy());
-        if (log.promised() > 0) {
-            state.reportTermFloor(log.promised());
+        if (log.promisedTerm() > 0) {
+            state.reportTermFloor(log.promisedTerm());
         }
     }
 
@@ -120,13 +124,13 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             voter.onDurable();
             coordinator.onDurable();
             state.publishCommitted();
-            learner.advance();
+            learner.startVotingIfCaughtUp();
         }
     }
 
     @Override
     public void persistFailed(long ticket, String reason, Host<ReplicaMessage> host) {
-        if (!state.isBroken()) {
+        if (!state.hasWriteFailed()) {
             coordinator.end("cannot-write");
             state.onWriteFailed(reason);
         }
@@ -139,10 +143,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
                 coordinator.end("disk-slow");
                 state.stepDown("disk-slow");
             }
-        } else if (voter.lateTerm(timer) > 0) {
+        } else if (voter.findDelayedTerm(timer) > 0) {
             // This happens only in tests and labs that switch off the rule POSITION_AFTER_PROMISE.
-            promiseLate(voter.lateTerm(timer));
-        } else if (!state.onSilence(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
+            makeDelayedPromise(voter.findDelayedTerm(timer));
+        } else if (!state.onCoordinatorTimeout(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
             state.explain("ignored-timer", "timer", timer);
         }
     }
@@ -151,7 +155,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     @Override
     public void linkUp(NodeId peer, Host<ReplicaMessage> host) {}
 
-    /** Ignored, see {@link #linkUp}. */
+    /** Does nothing, because timers resend lost messages. */
     @Override
     public void linkDown(NodeId peer, Host<ReplicaMessage> host) {}
 
@@ -166,9 +170,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (ask instanceof ReplicaAsk.ConfirmRead read) {
             coordinator.confirmRead(read.request());
         } else if (ask instanceof ReplicaAsk.Lead lead) {
-            lead(lead.token());
+            onLeadRequest(lead.token());
         } else if (ask instanceof ReplicaAsk.EndLead end) {
-            endLead(end.token());
+            onEndLeadRequest(end.token());
         } else if (ask instanceof ReplicaAsk.PrepareHandOff prepare) {
             coordinator.prepareHandOff(prepare.target());
         } else if (ask instanceof ReplicaAsk.Compact compact) {
@@ -177,9 +181,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             onSnapshotInstalled(installed.position());
         } else if (ask instanceof ReplicaAsk.Admitted) {
             onAdmitted();
-        } else if (ask instanceof ReplicaAsk.Remind remind) {
-            sendReminder(remind.peer(), Math.min(remind.lastIndex(), state.commit()));
-        } else if (ask instanceof ReplicaAsk.Returned returned) {
+        } else if (ask instanceof ReplicaAsk.RemindRestartedPeer remind) {
+            sendReminder(remind.peer(), Math.min(remind.lastIndex(), state.commitIndex()));
+        } else if (ask instanceof ReplicaAsk.RestoredFromCopy returned) {
             onDiskRestored(returned.number());
         } else if (ask instanceof ReplicaAsk.Members change) {
             onMembersChanged(change);
@@ -191,7 +195,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     private void onDiskRestored(long number) {
-        if (!state.isBroken() && !state.isContradicted()) {
+        if (!state.hasWriteFailed() && !state.hasConflict()) {
             postponedToken = 0;
             coordinator.end("returned-from-copy");
             voter.dropPendingAnswers();
@@ -213,12 +217,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     private void onSnapshotInstalled(Position position) {
-        if (position.index() > state.published() && !log.contains(position)) {
+        if (position.index() > state.publishedIndex() && !log.contains(position)) {
             coordinator.beforeInstall(position);
         }
         if (state.install(position)) {
             voter.onSnapshotInstalled(position);
-            learner.advance();
+            learner.startVotingIfCaughtUp();
             coordinator.afterInstall();
         }
     }
@@ -227,11 +231,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         if (learner.admit() && postponedToken > 0) {
             long token = postponedToken;
             postponedToken = 0;
-            lead(token);
+            onLeadRequest(token);
         }
     }
 
-    private void lead(long token) {
+    private void onLeadRequest(long token) {
         if (learner.status() == VotingStatus.WAITS) {
             postponedToken = token;
             state.explain("lead-held", "term", token, "reason", "not-admitted");
@@ -242,12 +246,12 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             return;
         }
         String refusal = learner.canVote()
-                ? coordinator.refusalReason(token)
-                : learner.status().word();
+                ? coordinator.findRefusalReason(token)
+                : learner.status().reasonCode();
         if (refusal != null) {
-            state.explain("lead-refused", "term", token, "promised", log.promised(), "reason", refusal);
+            state.explain("lead-refused", "term", token, "promised", log.promisedTerm(), "reason", refusal);
             if (refusal.equals("term-too-small")) {
-                state.reportTermFloor(log.promised());
+                state.reportTermFloor(log.promisedTerm());
             }
             state.host.publish(new ReplicaNotice.NotServing(token, refusal));
             if (!learner.canVote() || state.needsSnapshot()) {
@@ -260,7 +264,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         coordinator.begin(token);
     }
 
-    private void endLead(long token) {
+    private void onEndLeadRequest(long token) {
         if (token == postponedToken) {
             postponedToken = 0;
             return;
@@ -276,8 +280,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     @Override
     public void received(NodeId from, ReplicaMessage message, Host<ReplicaMessage> host) {
-        if (!state.roster.contains(from) || state.isBroken() || message.term() < 1) {
-            ignore(from, message, state.isBroken() ? "journal-broken" : message.term() < 1 ? "no-term" : "no-member");
+        if (!state.roster.contains(from) || state.hasWriteFailed() || message.term() < 1) {
+            ignore(
+                    from,
+                    message,
+                    state.hasWriteFailed() ? "journal-broken" : message.term() < 1 ? "no-term" : "no-member");
         } else if (message instanceof ReplicaMessage.LogEndRequest request) {
             answerLearner(from, request);
         } else if (message instanceof ReplicaMessage.LogEndReply reply) {
@@ -286,27 +293,27 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             } else {
                 learner.onLogEndReply(from, reply);
             }
-        } else if (state.isContradicted()) {
+        } else if (state.hasConflict()) {
             ignore(from, message, ReplicaNotice.Eligible.CONTRADICTED);
         } else if (message instanceof ReplicaMessage.Promised end && learner.onLogEndPosition(from, end)) {
             // The message tells this learner where a peer's log ends. It is not a real promise.
             state.explain("log-ends", "of", from, "position", end.position());
         } else if (!learner.canStoreEntries()) {
-            ignore(from, message, learner.status().word());
+            ignore(from, message, learner.status().reasonCode());
         } else if (message instanceof ReplicaMessage.Append append) {
             if (acceptTerm(from, append)) {
                 voter.onAppend(from, append);
-                learner.advance();
+                learner.startVotingIfCaughtUp();
             }
         } else if (message instanceof ReplicaMessage.Install install) {
             if (acceptTerm(from, install)) {
                 voter.onInstall(from, install);
-                learner.advance();
+                learner.startVotingIfCaughtUp();
             }
         } else if (message instanceof ReplicaMessage.Promise promise && learner.canPromiseTo(from)) {
             onPromiseRequest(from, promise);
         } else if (!learner.canVote()) {
-            ignore(from, message, learner.status().word());
+            ignore(from, message, learner.status().reasonCode());
         } else if (message instanceof ReplicaMessage.Fetch fetch) {
             voter.onFetch(from, fetch);
         } else if (message.term() != coordinator.term()) {
@@ -330,7 +337,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
         state.host.send(
                 from,
-                new ReplicaMessage.LogEndReply(request.nonce(), log.lastIndex(), log.promised(), learner.canVote()));
+                new ReplicaMessage.LogEndReply(
+                        request.nonce(), log.lastIndex(), log.promisedTerm(), learner.canVote()));
         if (request.nonce() >= ReplicaMessage.LogEndRequest.WANTS_POSITION) {
             state.host.send(from, new ReplicaMessage.Promised(request.nonce(), log.lastPosition()));
         }
@@ -358,38 +366,38 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      * accepted.
      */
     private boolean acceptTerm(NodeId from, ReplicaMessage message) {
-        if (message.term() > log.promised()) {
+        if (message.term() > log.promisedTerm()) {
             raisePromise(message.term());
             return true;
         }
-        if (message.term() == log.promised()) {
+        if (message.term() == log.promisedTerm()) {
             Invariant.check(
                     message.term() != coordinator.term(),
                     "one-holder-per-term",
-                    "term " + message.term() + " of " + state.self + " and of " + from);
+                    "both " + state.self + " and " + from + " claim to lead term " + message.term());
             return true;
         }
         if (message instanceof ReplicaMessage.Append && !state.enforces(ReplicaRule.REFUSE_SMALLER_TERM)) {
             return true;
         }
-        state.explain("refused-term", "from", from, "term", message.term(), "promised", log.promised());
-        state.host.send(from, new ReplicaMessage.Refused(message.term(), log.promised()));
+        state.explain("refused-term", "from", from, "term", message.term(), "promised", log.promisedTerm());
+        state.host.send(from, new ReplicaMessage.Refused(message.term(), log.promisedTerm()));
         return false;
     }
 
     private void onPromiseRequest(NodeId from, ReplicaMessage.Promise m) {
-        if (m.term() > log.promised() && !state.enforces(ReplicaRule.POSITION_AFTER_PROMISE)) {
-            voter.readEarly(from, m.term());
+        if (m.term() > log.promisedTerm() && !state.enforces(ReplicaRule.POSITION_AFTER_PROMISE)) {
+            voter.readPositionAndDelayPromise(from, m.term());
         } else if (acceptTerm(from, m)) {
             voter.onPromiseRequest(from);
         }
     }
 
     /** Makes the delayed promise of a replica that runs without the rule POSITION_AFTER_PROMISE. */
-    private void promiseLate(long newTerm) {
-        if (newTerm > log.promised()) {
+    private void makeDelayedPromise(long newTerm) {
+        if (newTerm > log.promisedTerm()) {
             raisePromise(newTerm);
-            voter.answerLate();
+            voter.answerDelayedPromise();
         }
     }
 
@@ -406,19 +414,19 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     @Override
     public Value save() {
-        return StateFields.save("replica", this::fields);
+        return StateFields.save("replica", this::saveOrRestoreFields);
     }
 
     @Override
     public void restore(Value value) {
-        StateFields.restore(value, this::fields);
+        StateFields.restore(value, this::saveOrRestoreFields);
     }
 
-    private void fields(StateFields fields) {
-        fields.part("shared", state::fields);
-        fields.part("voter", voter::fields);
-        fields.part("coordinator", coordinator::fields);
-        fields.part("learner", learner::fields);
+    private void saveOrRestoreFields(StateFields fields) {
+        fields.part("shared", state::saveOrRestoreFields);
+        fields.part("voter", voter::saveOrRestoreFields);
+        fields.part("coordinator", coordinator::saveOrRestoreFields);
+        fields.part("learner", learner::saveOrRestoreFields);
         postponedToken = fields.number("heldToken", postponedToken);
         fields.byNode("learners", "nonce", "nonce", learners);
     }
@@ -429,7 +437,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      * might have no node in common with the majority that committed an entry.
      */
     public String membershipChangeBlocker(Roster next) {
-        return coordinator.membershipChangeBlocker(next);
+        return coordinator.findMembershipChangeBlocker(next);
     }
 
     // ---- for checkers
@@ -441,22 +449,25 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     /** Returns the last index that this node published as committed. */
     public long published() {
-        return state.published();
+        return state.publishedIndex();
     }
 
     /** Returns the commit index that this node knows. */
     public long commit() {
-        return state.commit();
+        return state.commitIndex();
     }
 
-    /** Returns whether this node may promise terms and lead. It may not while it catches up after a disk change. */
+    /**
+     * Returns whether this node may promise terms and lead. It may not do so while it catches up after its data
+     * directory was replaced or restored.
+     */
     public boolean votes() {
         return learner.canVote();
     }
 
-    /** Returns whether this node is the coordinator and accepts proposals. */
+    /** Returns true if this node is the coordinator and accepts proposals. */
     public boolean serves() {
-        return coordinator.serves();
+        return coordinator.isServing();
     }
 
     /** Returns the term that this node leads, or otherwise the term that it follows. */
@@ -466,7 +477,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     @Override
     public String toString() {
-        return "replica " + state.self + " promised=" + log.promised() + " leads=" + coordinator.term() + " log="
-                + log.lastPosition() + " commit=" + state.commit();
+        return "replica " + state.self + " promised=" + log.promisedTerm() + " leads=" + coordinator.term() + " log="
+                + log.lastPosition() + " commit=" + state.commitIndex();
     }
 }

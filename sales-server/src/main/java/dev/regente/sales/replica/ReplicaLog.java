@@ -9,17 +9,18 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One node's log entries and its highest promised term, with how much of them is durable. Both are kept in one store,
- * so that their writes are ordered. The node uses a write at once, but reports it to other nodes only after it is
- * durable.
+ * One node's log entries and its highest promised term, together with how much of both is durable. The promised term is
+ * the term below which the node refuses leaders. Entries and promises are kept in one store, the journal, so that their
+ * writes are ordered. Each write has a ticket, an increasing number by which the host later reports that the write is
+ * durable. The node uses a write at once, but reports it to other nodes only after it is durable.
  */
 public final class ReplicaLog {
     /** The name of the store on disk. */
     public static final String STORE = "journal";
 
     /**
-     * The name of the record that replaces all earlier ones. It holds the base, the promised term and the remaining
-     * entries.
+     * The name of the record that replaces all earlier ones. It holds the position before the first remaining entry
+     * (the base), the promised term and the remaining entries.
      */
     public static final String COMPACTED = "compacted";
 
@@ -50,8 +51,8 @@ public final class ReplicaLog {
     private long promiseTicket = RESTORED;
     private VotingStatus status;
     /**
-     * Identifies the latest time that this disk was found to be a copy; see {@link
-     * dev.regente.election.kernel.Restored#copy}.
+     * Identifies the last occasion on which the data directory was detected to be a restored copy; see
+     * {@link dev.regente.election.kernel.Restored#copy}.
      */
     private long copy;
 
@@ -68,26 +69,26 @@ public final class ReplicaLog {
     }
 
     /** Returns the term at this index, which must not be below the base; 0 at index 0. */
-    long term(long index) {
+    long termAt(long index) {
         return index == base.index() ? base.term() : entry(index).term();
     }
 
     /** Returns the entry at this index, which must be above the base. */
     public Entry entry(long index) {
-        return entries.get(offset(index));
+        return entries.get(toOffset(index));
     }
 
-    /** Converts an index of the log to one of the list and the arrays. */
-    private int offset(long index) {
+    /** Converts a log index to an offset in {@link #entries} and the parallel arrays. */
+    private int toOffset(long index) {
         return Math.toIntExact(index - base.index() - 1);
     }
 
-    Position position(long index) {
-        return index == base.index() ? base : new Position(term(index), index);
+    Position positionAt(long index) {
+        return index == base.index() ? base : new Position(termAt(index), index);
     }
 
     Position lastPosition() {
-        return position(lastIndex());
+        return positionAt(lastIndex());
     }
 
     /** Returns the index up to which the current entries are on disk. */
@@ -99,19 +100,19 @@ public final class ReplicaLog {
     boolean contains(Position position) {
         return position.index() >= base.index()
                 && position.index() <= lastIndex()
-                && term(position.index()) == position.term();
+                && termAt(position.index()) == position.term();
     }
 
     /**
-     * Returns the first index at which another node's log conflicts with an entry committed here, or 0 if there is no
-     * conflict.
+     * Returns the first index at which another node's log conflicts with an entry that this node has committed, or 0 if
+     * there is no conflict.
      *
      * @param previous the position in the other log that the entries follow; it is checked too
      * @param following the entries of the other log
      * @param commit this node's commit index
      */
-    long firstContradiction(Position previous, List<Entry> following, long commit) {
-        if (previous.index() <= commit && !containsOrDropped(previous)) {
+    long findFirstConflict(Position previous, List<Entry> following, long commit) {
+        if (previous.index() <= commit && !containsOrHasCompacted(previous)) {
             return previous.index();
         }
         long index = previous.index();
@@ -120,7 +121,7 @@ public final class ReplicaLog {
             if (index > commit) {
                 break;
             }
-            if (index > base.index() && index <= lastIndex() && term(index) != entry.term()) {
+            if (index > base.index() && index <= lastIndex() && termAt(index) != entry.term()) {
                 return index;
             }
         }
@@ -131,7 +132,7 @@ public final class ReplicaLog {
      * Returns whether the log has this entry or has compacted it. A compacted entry is committed, so every coordinator
      * that this node may still follow has the same entry.
      */
-    boolean containsOrDropped(Position position) {
+    boolean containsOrHasCompacted(Position position) {
         return position.index() < base.index() || contains(position);
     }
 
@@ -139,22 +140,22 @@ public final class ReplicaLog {
      * Returns the last position whose index and term do not exceed the given ones, or the base if there is none. A
      * binary search works because terms never decrease along a log.
      */
-    Position lastAtMost(long index, long term) {
+    Position findLastAtMost(long index, long term) {
         long low = base.index();
         long high = Math.min(Math.max(index, 0), lastIndex());
         while (low < high) {
             long middle = (low + high + 1) >>> 1;
-            if (term(middle) <= term) {
+            if (termAt(middle) <= term) {
                 low = middle;
             } else {
                 high = middle - 1;
             }
         }
-        return position(low);
+        return positionAt(low);
     }
 
     /** Returns as many entries from {@code from} to {@code upTo} as fit into one message, and at least one. */
-    List<Entry> slice(long from, long upTo, ReplicaConfig.Limits limits) {
+    List<Entry> sliceForMessage(long from, long upTo, ReplicaConfig.Limits limits) {
         List<Entry> batch = new ArrayList<>();
         long bytes = 0;
         for (long index = from; index <= upTo && batch.size() < limits.entries(); index++) {
@@ -168,15 +169,15 @@ public final class ReplicaLog {
         return batch;
     }
 
-    long promised() {
+    long promisedTerm() {
         return promised;
     }
 
-    boolean promiseDurable() {
+    boolean isPromiseDurable() {
         return promiseTicket <= durableTicket;
     }
 
-    boolean allDurable() {
+    boolean isAllDurable() {
         return lastTicket <= durableTicket;
     }
 
@@ -188,24 +189,30 @@ public final class ReplicaLog {
         return durableTicket;
     }
 
-    /** Returns the stored voting status; null for a new disk, or for a disk from a release that did not store it. */
+    /**
+     * Returns the stored voting status; null for a new journal, or for a journal from a release that did not store it.
+     */
     VotingStatus status() {
         return status;
     }
 
     /**
-     * Returns the stored value of {@link dev.regente.election.kernel.Restored#copy}; 0 if the disk was never copied.
+     * Returns the stored value of {@link dev.regente.election.kernel.Restored#copy}; 0 if the data directory was never
+     * restored from a copy.
      */
-    long copy() {
+    long restoredCopyId() {
         return copy;
     }
 
-    /** Remembers that this disk was found to be a copy. The next {@link #writeStatus} makes that durable. */
-    void setCopy(long newest) {
+    /**
+     * Remembers that the data directory was detected to be a restored copy. The next {@link #writeStatus} makes that
+     * durable.
+     */
+    void setRestoredCopyId(long newest) {
         copy = newest;
     }
 
-    /** Returns whether nothing was ever written to this disk. */
+    /** Returns whether nothing was ever written to this journal. */
     boolean isNew() {
         return base.index() == 0 && entries.isEmpty() && promised == 0;
     }
@@ -214,15 +221,18 @@ public final class ReplicaLog {
 
     void writeStatus(VotingStatus now, Host<ReplicaMessage> host) {
         status = now;
-        lastTicket = host.persist(STORE, withCopy(Value.rec(STATUS).with("standing", now.name())));
+        lastTicket = host.persist(STORE, withRestoredCopyId(Value.rec(STATUS).with("standing", now.name())));
     }
 
-    /** Adds the field {@code copy} only if it is set, so that disks that were never copied keep their record format. */
-    private Value.Rec withCopy(Value.Rec rec) {
+    /**
+     * Adds the field {@code copy} only if it is set, so that journals that were never restored from a copy keep their
+     * record format.
+     */
+    private Value.Rec withRestoredCopyId(Value.Rec rec) {
         return copy == 0 ? rec : rec.with("copy", copy);
     }
 
-    void promise(long term, Host<ReplicaMessage> host) {
+    void writePromise(long term, Host<ReplicaMessage> host) {
         lastTicket = host.persist(STORE, Value.rec("promise").with("term", term));
         promiseTicket = lastTicket;
         promised = term;
@@ -244,7 +254,8 @@ public final class ReplicaLog {
      * log is truncated only at the first entry whose term differs.
      *
      * @param commit this node's commit index; nothing at or below it is ever truncated
-     * @param keepEqual false only if the rule CUT_AT_FIRST_DIFFERENCE is switched off
+     * @param keepEqual whether entries that are already present are kept. It is false only if a test switches off
+     *     {@link ReplicaRule#CUT_AT_FIRST_DIFFERENCE}
      */
     void store(long previousIndex, List<Entry> batch, long commit, boolean keepEqual, Host<ReplicaMessage> host) {
         long index = previousIndex;
@@ -254,12 +265,16 @@ public final class ReplicaLog {
             if (index <= base.index()) {
                 continue;
             }
-            if (equal && index <= lastIndex() && term(index) == entry.term()) {
+            if (equal && index <= lastIndex() && termAt(index) == entry.term()) {
                 continue;
             }
             equal = false;
             if (index <= lastIndex()) {
-                Invariant.check(index > commit, "not-truncated", "cut from " + index + " with commit index " + commit);
+                Invariant.check(
+                        index > commit,
+                        "not-truncated",
+                        "cannot truncate the log from entry " + index + ", because entries up to " + commit
+                                + " are committed");
                 truncate(index);
                 lastTicket = host.persist(STORE, Value.rec("truncate").with("from", index));
             }
@@ -267,13 +282,13 @@ public final class ReplicaLog {
         }
     }
 
-    /** Marks writes as durable up to this ticket; false if they were already. */
+    /** Marks all writes up to this ticket as durable. Returns false if they were already marked. */
     boolean markDurable(long ticket) {
         if (ticket <= durableTicket) {
             return false;
         }
         durableTicket = ticket;
-        while (durableIndex < lastIndex() && tickets[offset(durableIndex + 1)] <= ticket) {
+        while (durableIndex < lastIndex() && tickets[toOffset(durableIndex + 1)] <= ticket) {
             durableIndex++;
         }
         return true;
@@ -282,9 +297,10 @@ public final class ReplicaLog {
     private void add(Entry entry, long ticket) {
         int at = entries.size();
         Invariant.check(
-                entry.term() >= term(lastIndex()),
+                entry.term() >= termAt(lastIndex()),
                 "terms-grow",
-                "entry " + (lastIndex() + 1) + " of term " + entry.term() + " after term " + term(lastIndex()));
+                "entry " + (lastIndex() + 1) + " has term " + entry.term()
+                        + ", but follows an entry of the higher term " + termAt(lastIndex()));
         if (at == tickets.length) {
             tickets = Arrays.copyOf(tickets, 2 * at);
             hashes = Arrays.copyOf(hashes, 2 * at);
@@ -296,7 +312,7 @@ public final class ReplicaLog {
     }
 
     private void truncate(long from) {
-        List<Entry> removed = entries.subList(offset(from), entries.size());
+        List<Entry> removed = entries.subList(toOffset(from), entries.size());
         removed.forEach(entry -> bytes -= entry.bytes());
         removed.clear();
         durableIndex = Math.min(durableIndex, from - 1);
@@ -308,7 +324,7 @@ public final class ReplicaLog {
      * Returns the highest index, at most {@code upTo}, that can be compacted while keeping the recent entries that the
      * limits ask for.
      */
-    long compactableIndex(long upTo, ReplicaConfig.Limits limits) {
+    long findCompactableIndex(long upTo, ReplicaConfig.Limits limits) {
         long index = lastIndex();
         long kept = 0;
         while (index > base.index()
@@ -322,9 +338,9 @@ public final class ReplicaLog {
 
     /** Drops the entries up to this index, and writes one journal record that replaces all earlier ones. */
     void compact(long index, boolean keepTerm, Host<ReplicaMessage> host) {
-        int cut = offset(index) + 1;
+        int cut = toOffset(index) + 1;
         baseHash = hashes[cut - 1];
-        base = keepTerm ? position(index) : new Position(0, index);
+        base = keepTerm ? positionAt(index) : new Position(0, index);
         List<Entry> removed = entries.subList(0, cut);
         removed.forEach(entry -> bytes -= entry.bytes());
         removed.clear();
@@ -351,7 +367,7 @@ public final class ReplicaLog {
     private void persistBase(Host<ReplicaMessage> host) {
         lastTicket = host.persist(
                 STORE,
-                withCopy(Value.rec(COMPACTED)
+                withRestoredCopyId(Value.rec(COMPACTED)
                         .with("base", base.toValue())
                         .with("promised", promised)
                         .with("standing", status == null ? "" : status.name())
@@ -408,10 +424,10 @@ public final class ReplicaLog {
 
     // ---- saving and restoring the state
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         base = fields.value("base", base, Position::toValue, Position::of);
         promised = fields.number("promised", promised);
-        promiseTicket = fields.number("promiseTicket", promiseDurable() ? RESTORED : promiseTicket);
+        promiseTicket = fields.number("promiseTicket", isPromiseDurable() ? RESTORED : promiseTicket);
         lastTicket = fields.number("lastTicket", lastTicket);
         durableTicket = fields.number("durableTicket", durableTicket);
         String saved = fields.text("standing", status == null ? "" : status.name());
@@ -431,9 +447,9 @@ public final class ReplicaLog {
         fields.items("entries", all, Entry::toValue, Entry::of);
         List<Long> late = new ArrayList<>();
         for (long index = durableIndex + 1; fields.saving() && index <= lastIndex(); index++) {
-            late.add(tickets[offset(index)]);
+            late.add(tickets[toOffset(index)]);
         }
-        ReplicaState.numbers(fields, "undurable", late);
+        ReplicaState.saveOrRestoreNumbers(fields, "undurable", late);
         if (!fields.saving()) {
             restore(all, late);
         }

@@ -12,51 +12,66 @@ public sealed interface ReplicaMessage {
     /** Returns the coordinator's term. */
     long term();
 
-    /** Coordinator to voter: promise to follow no smaller term from now on, and report where your log ends. */
+    /**
+     * Sent by a new coordinator to ask a voter to promise that it will follow no smaller term, and to report where its
+     * log ends.
+     */
     record Promise(long term) implements ReplicaMessage {}
 
-    /** Voter to coordinator: the promise is durable, and the log, read after that, ends at this position. */
+    /**
+     * A voter's reply that its promise is durable. {@code position} is the end of the voter's log, read after the
+     * promise was made.
+     */
     record Promised(long term, Position position) implements ReplicaMessage {}
 
-    /** Voter to coordinator: the voter has promised a higher term. */
+    /** A voter's reply that it refuses the coordinator's term, because it has promised a higher one. */
     record Refused(long term, long promised) implements ReplicaMessage {}
 
     /**
-     * Coordinator to the voter with the most up-to-date log: requests entries.
+     * Sent by a new coordinator to request the entries that it lacks from the voter with the most up-to-date log.
      *
      * @param after the position in the coordinator's log that the entries should follow
      * @param upTo the last position that the voter reported with its promise
      */
     record Fetch(long term, Position after, Position upTo) implements ReplicaMessage {}
 
-    /** Voter to coordinator: the entries after {@code after}. */
+    /** A voter's reply to {@link Fetch} with the entries that follow the position {@code after}. */
     record Fetched(long term, Position after, List<Entry> entries) implements ReplicaMessage {
         public Fetched {
             entries = List.copyOf(entries);
         }
     }
 
-    /** Voter to coordinator: {@code after} is missing; the voter's last entry that may match is {@code hint}. */
+    /**
+     * A voter's reply to {@link Fetch} if its log does not contain the position {@code after}. {@code hint} is the
+     * voter's last entry that may match the coordinator's log.
+     */
     record FetchMismatch(long term, Position after, Position hint) implements ReplicaMessage {}
 
-    /** Voter to coordinator: sends no entries, because its promise for this term is no longer valid. */
+    /**
+     * A voter's reply to {@link Fetch} if it sends no entries, because its promise for this term is no longer valid.
+     */
     record FetchRefused(long term, long promised) implements ReplicaMessage {}
 
-    /** Voter to coordinator: the voter's log begins after {@code base}, and no longer has the requested entries. */
+    /**
+     * A voter's reply to {@link Fetch} if it has compacted the requested entries. Its log now begins after
+     * {@code base}.
+     */
     record FetchCompacted(long term, Position base) implements ReplicaMessage {}
 
     /**
-     * Coordinator to follower: the entries that the follower lacks were compacted, so it must fetch a snapshot that
-     * reaches {@code base} or later. The message carries no data, and is sent instead of a heartbeat.
+     * Sent by the coordinator if it has compacted the entries that a follower lacks. The follower must fetch a snapshot
+     * that reaches {@code base} or later. The message carries no data, and is sent instead of a heartbeat.
      *
      * @param commit the coordinator's commit index
-     * @param round as in {@link Append}
+     * @param round the number of the heartbeat round, as in {@link Append}
      */
     record Install(long term, Position base, long commit, long round) implements ReplicaMessage {}
 
     /**
-     * Learner to all voters: asks where their logs end. It also tells them that the learner's disk is new or was
-     * restored from an older copy, so its earlier acknowledgements no longer count. The message has no real term.
+     * Sent by a learner (a node that must catch up before it votes) to ask all voters where their logs end. It also
+     * tells them that the learner's data directory is new or was restored from an older copy, so its earlier
+     * acknowledgements no longer count. The message has no real term.
      *
      * @param nonce identifies this attempt to catch up. If it is at least {@link #WANTS_POSITION}, the reply is
      *     followed by a {@link Promised} that carries the nonce in place of a term, and the last position of the
@@ -76,8 +91,8 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * Voter to learner: the reply to a {@link LogEndRequest}. With the nonce 0 it is instead a reminder that the
-     * receiver's log once had at least {@code last} entries. Earlier releases ignore reminders.
+     * A voter's reply to a {@link LogEndRequest}. With the nonce 0 it is instead a reminder that the receiver's log
+     * once had at least {@code last} entries. Earlier releases ignore reminders.
      *
      * @param last the last index of the sender's log
      * @param votes whether the sender votes
@@ -95,7 +110,8 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * Coordinator to follower: entries that follow {@code previous} in the log. Without entries it is a heartbeat.
+     * Sent by the coordinator to give a follower the entries that follow {@code previous} in the log. Without entries
+     * it is a heartbeat.
      *
      * @param commit the coordinator's commit index
      * @param round the number of the heartbeat round; the reply echoes it, which confirms reads
@@ -108,7 +124,7 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * Follower to coordinator: acknowledges an {@link Append}.
+     * A follower's acknowledgement of an {@link Append}.
      *
      * @param durable the index up to which the follower's log equals the coordinator's and is on disk; only this counts
      *     towards a commit
@@ -118,6 +134,9 @@ public sealed interface ReplicaMessage {
      */
     record Ack(long term, long durable, long compared, long commit, long round) implements ReplicaMessage {}
 
-    /** Follower to coordinator: {@code previous} is missing; the last entry that may match is {@code hint}. */
+    /**
+     * A follower's reply to {@link Append} if its log does not contain the position {@code previous}. {@code hint} is
+     * the follower's last entry that may match the coordinator's log.
+     */
     record Mismatch(long term, Position previous, Position hint, long round) implements ReplicaMessage {}
 }

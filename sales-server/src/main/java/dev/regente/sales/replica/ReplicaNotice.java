@@ -8,8 +8,8 @@ import dev.regente.election.kernel.Value;
 public sealed interface ReplicaNotice extends Notice {
 
     /**
-     * This node has brought its log up to date and committed its opening entry. It now accepts proposals under this
-     * token.
+     * This node has brought its log up to date and committed the empty entry that opens its term. It now accepts
+     * proposals under this token.
      */
     record Serving(long token) implements ReplicaNotice {}
 
@@ -21,7 +21,8 @@ public sealed interface ReplicaNotice extends Notice {
      * one process. An entry is published only after it is durable on this node, so the application is never ahead of
      * the journal.
      *
-     * @param payload empty for an opening entry, which only advances the application's index
+     * @param payload the proposed bytes; empty for the entry that opens a term, which only advances the application's
+     *     index
      * @param ownRequest the request number of the {@link ReplicaAsk.Propose} if this process proposed the entry and
      *     still waits for it; otherwise 0
      */
@@ -48,8 +49,9 @@ public sealed interface ReplicaNotice extends Notice {
     record SnapshotNeeded(NodeId from, Position base) implements ReplicaNotice {}
 
     /**
-     * This node has committed entries that the other nodes lack, because they continued from an older copy of a disk.
-     * The node stops participating so that its entries are not overwritten. Published once per process.
+     * This node has committed entries that the other nodes lack, because they continued from an older copy of a data
+     * directory. The node stops participating so that its entries are not overwritten. The notice is published once per
+     * process.
      *
      * @param from the node whose log differs
      * @param first an index at which the logs differ
@@ -60,7 +62,10 @@ public sealed interface ReplicaNotice extends Notice {
     /** The log was compacted, and now begins after this position. */
     record Compacted(Position base) implements ReplicaNotice {}
 
-    /** The target has the coordinator's whole log, all of it committed. Proposals are still refused. */
+    /**
+     * The target of a leadership transfer has the coordinator's whole log, and knows that all of it is committed. The
+     * coordinator continues to refuse proposals.
+     */
     record HandOffReady(NodeId target) implements ReplicaNotice {}
 
     /** The leadership transfer timed out or was cancelled. Proposals are accepted again if this node still serves. */
@@ -74,8 +79,8 @@ public sealed interface ReplicaNotice extends Notice {
         /** The reason code for a failed journal write. The replica stops participating until it is restarted. */
         public static final String CANNOT_WRITE = "cannot-write";
         /**
-         * The reason code for a disk that was restored from an older copy. The node does not vote until it has caught
-         * up.
+         * The reason code for a data directory that was restored from an older copy. The node does not vote until it
+         * has caught up.
          */
         public static final String RETURNED = "returned-from-copy";
         /** The reason code for a node that has committed entries that the other nodes lack. */

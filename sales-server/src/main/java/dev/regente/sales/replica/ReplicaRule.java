@@ -17,7 +17,10 @@ public enum ReplicaRule {
     COMMIT_ONLY_OWN_TERM,
     /** A follower refuses messages from a term below the one it has promised. */
     REFUSE_SMALLER_TERM,
-    /** A voter reads the log position that it reports only after its promise has taken effect. */
+    /**
+     * A voter promises a new coordinator to follow no older term. It reads the log position that it reports only after
+     * that promise has taken effect.
+     */
     POSITION_AFTER_PROMISE,
     /** A coordinator that promises a higher term to another node stops leading its own term. */
     OWN_PROMISE_BINDS,
@@ -38,7 +41,10 @@ public enum ReplicaRule {
     COMPACTION_KEEPS_POSITION,
     /** A compaction drops only entries known to be committed. */
     COMPACT_ONLY_COMMITTED,
-    /** A node whose disk was restored from an older copy does not vote until its log is as up to date as all others. */
+    /**
+     * A node whose data directory was restored from an older copy does not vote until its log is as up to date as all
+     * others.
+     */
     RETURNED_DISK_LEARNS,
     /**
      * When a follower lacks entries that it had acknowledged, the coordinator tells it so and discards those

@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-/** The state that the parts of one replica share: the log, the commit index, and the host of the current event. */
+/**
+ * The state that the parts of one replica share: the log, the commit index, and the {@link Host} through which the
+ * current event sends messages, writes to disk and starts timers.
+ */
 final class ReplicaState {
 
     /** A proposal of this process whose entry is not committed yet. */
@@ -24,7 +27,7 @@ final class ReplicaState {
             return Value.rec("proposal").with("index", index).with("request", request);
         }
 
-        static Proposal of(Value.Rec rec) {
+        static Proposal fromValue(Value.Rec rec) {
             return new Proposal(rec.num("index"), rec.num("request"));
         }
     }
@@ -54,7 +57,7 @@ final class ReplicaState {
     private long published;
     private long reportedFloor;
     private boolean broken;
-    /** Whether the other nodes lack entries that are committed here. */
+    /** Whether the other nodes lack entries that this node has committed. */
     private boolean contradicted;
 
     private boolean diskSlow;
@@ -97,38 +100,43 @@ final class ReplicaState {
         return !removed.contains(rule);
     }
 
-    /** Returns the known commit index. It may be ahead of what is durable here, and so of what was published. */
-    long commit() {
+    /**
+     * Returns the highest index that is known to be committed. It may be higher than the last index that is durable on
+     * this node, and therefore higher than the last published index.
+     */
+    long commitIndex() {
         return commit;
     }
 
     /** Returns the index of the last entry published as committed. */
-    long published() {
+    long publishedIndex() {
         return published;
     }
 
-    boolean isBroken() {
+    boolean hasWriteFailed() {
         return broken;
     }
 
-    boolean isContradicted() {
+    boolean hasConflict() {
         return contradicted;
     }
 
     /**
-     * Checks another node's entries against the entries committed here, and returns whether they conflict. A conflict
-     * is possible only after a disk has lost data. This node then stops participating, because it may have the only
-     * copy of its entries. If a safety rule is switched off, a conflict fails an invariant instead, which is how tests
-     * detect the missing rule.
+     * Checks another node's entries against the entries that this node has committed, and returns whether they
+     * conflict. A conflict is possible only after a disk has lost data. This node then stops participating, because it
+     * may have the only copy of its entries. If a safety rule is switched off, a conflict fails an invariant instead,
+     * which is how tests detect the missing rule.
      */
     boolean detectConflict(NodeId from, Position previous, List<Entry> following) {
-        long first = log.firstContradiction(previous, following, commit);
+        long first = log.findFirstConflict(previous, following, commit);
         Invariant.check(
                 first == 0 || removed.isEmpty(),
                 "not-truncated",
                 first == previous.index()
-                        ? "entry " + first + " is committed here and another one there"
-                        : "cut from " + first + " with commit index " + commit);
+                        ? "this node has committed entry " + first + ", but " + from
+                                + " has a different entry at that index"
+                        : "cannot truncate the log from entry " + first + ", because entries up to " + commit
+                                + " are committed");
         if (first > 0 && !contradicted) {
             contradicted = true;
             explain("contradicted", "by", from, "at", first, "commit", commit);
@@ -161,7 +169,7 @@ final class ReplicaState {
         host.publish(new ReplicaNotice.StepDown(config.timing().stepDown(), reason));
     }
 
-    /** Tells the election that new tokens must exceed this term, unless it was already told. */
+    /** Tells the election that new tokens must exceed this term, unless the election already knows that. */
     void reportTermFloor(long term) {
         if (term > reportedFloor) {
             reportedFloor = term;
@@ -173,13 +181,16 @@ final class ReplicaState {
 
     void advanceCommit(long index) {
         if (index > commit) {
-            Invariant.check(index <= log.lastIndex(), "commit-in-log", index + " of " + log.lastIndex() + " entries");
+            Invariant.check(
+                    index <= log.lastIndex(),
+                    "commit-in-log",
+                    "cannot commit entry " + index + ", because the log ends at entry " + log.lastIndex());
             commit = index;
         }
         publishCommitted();
     }
 
-    /** Publishes, in order, the entries that are committed and durable here. */
+    /** Publishes, in order, the entries that are committed and are durable on this node. */
     void publishCommitted() {
         long upTo = enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED) ? Math.min(commit, log.durableIndex()) : commit;
         while (published < upTo && !needsSnapshot()) {
@@ -201,7 +212,7 @@ final class ReplicaState {
     void compact(long durableIndex) {
         long limit =
                 enforces(ReplicaRule.COMPACT_ONLY_COMMITTED) ? Math.min(durableIndex, published) : log.durableIndex();
-        long index = log.compactableIndex(limit, config.limits());
+        long index = log.findCompactableIndex(limit, config.limits());
         if (index > log.base().index()) {
             log.compact(index, enforces(ReplicaRule.COMPACTION_KEEPS_POSITION), host);
             explain("compacted", "base", log.base(), "bytes", log.bytes());
@@ -241,8 +252,8 @@ final class ReplicaState {
             log.install(installed, host);
         }
         // The promised term must cover every entry, but a database restored from a backup comes without a promise.
-        if (log.promised() < installed.term()) {
-            log.promise(installed.term(), host);
+        if (log.promisedTerm() < installed.term()) {
+            log.writePromise(installed.term(), host);
         }
         if (needsSnapshot()) {
             updateEligibility(diskSlow, true, notVoting, NEEDS_SNAPSHOT);
@@ -274,7 +285,7 @@ final class ReplicaState {
         if (timedTicket >= 0) {
             updateEligibility(false, farBehind, notVoting, "disk-in-time");
         }
-        if (!log.allDurable()) {
+        if (!log.isAllDurable()) {
             timedTicket = log.lastTicket();
             startTimer(WRITE, config.timing().write());
         } else if (timedTicket >= 0) {
@@ -307,7 +318,7 @@ final class ReplicaState {
      * Makes a lagging node eligible again when no coordinator has been heard for a while, because its log may be the
      * best one left. Returns false for any other timer.
      */
-    boolean onSilence(String timer) {
+    boolean onCoordinatorTimeout(String timer) {
         if (!timer.equals(SILENCE)) {
             return false;
         }
@@ -315,7 +326,7 @@ final class ReplicaState {
         return true;
     }
 
-    /** Sets whether this node votes; a node that does not must not lead. */
+    /** Sets whether this node votes. A non-voting node is also not eligible for leadership. */
     void setVoting(boolean votes, String reason) {
         updateEligibility(diskSlow, farBehind, !votes, reason);
     }
@@ -335,8 +346,8 @@ final class ReplicaState {
         }
     }
 
-    void fields(StateFields state) {
-        state.part("journal", log::fields);
+    void saveOrRestoreFields(StateFields state) {
+        state.part("journal", log::saveOrRestoreFields);
         // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         hasNewMembers = state.optional("members", hasNewMembers);
         if (hasNewMembers) {
@@ -353,11 +364,11 @@ final class ReplicaState {
         farBehind = state.flag("farBehind", farBehind);
         notVoting = state.flag("unfit", notVoting);
         timedTicket = state.number("timedTicket", timedTicket);
-        state.items("proposals", proposals, Proposal::toValue, Proposal::of);
+        state.items("proposals", proposals, Proposal::toValue, Proposal::fromValue);
     }
 
     /** Saves or restores a collection of numbers. */
-    static void numbers(StateFields fields, String name, Collection<Long> numbers) {
+    static void saveOrRestoreNumbers(StateFields fields, String name, Collection<Long> numbers) {
         List<Long> now =
                 fields.value(name, List.copyOf(numbers), all -> Value.seq(all, Value::of), saved -> ((Value.Seq) saved)
                         .items().stream()
@@ -370,7 +381,7 @@ final class ReplicaState {
     }
 
     /** Saves or restores a map as two fields: its nodes and its values. */
-    static <T> void byNode(
+    static <T> void saveOrRestoreMap(
             StateFields fields,
             String nodes,
             String items,

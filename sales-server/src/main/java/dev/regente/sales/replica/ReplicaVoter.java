@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The voter (follower) role of a replica. It promises terms, stores the coordinator's entries, and lets a new
- * coordinator copy its log.
+ * The voter (follower) role of a replica. It promises new coordinators that it will follow no older term, stores the
+ * coordinator's entries, and lets a new coordinator copy its log.
  */
 final class ReplicaVoter {
     private static final String LATE = "late-promise";
@@ -33,7 +33,10 @@ final class ReplicaVoter {
     private long compared;
     /** The newest heartbeat round that this node has acknowledged to its coordinator. */
     private long answeredRound;
-    /** For each message that still needs an acknowledgement, the ticket of the write that must be durable first. */
+    /**
+     * For each message that still needs an acknowledgement, the number (ticket) of the disk write that must be durable
+     * first.
+     */
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
 
     ReplicaVoter(ReplicaState state) {
@@ -47,7 +50,7 @@ final class ReplicaVoter {
 
     /** Promises a term durably, and stops following a coordinator. */
     void raisePromise(long term) {
-        log.promise(term, state.host);
+        log.writePromise(term, state.host);
         dropPendingAnswers();
     }
 
@@ -77,31 +80,31 @@ final class ReplicaVoter {
      * Reads the log position now but delays the promise, which is the defect that the rule POSITION_AFTER_PROMISE
      * prevents.
      */
-    void readEarly(NodeId from, long term) {
+    void readPositionAndDelayPromise(NodeId from, long term) {
         if (term > lateTerm) {
             lateTerm = term;
             lateCandidate = from;
-            earlyPosition = log.position(log.durableIndex());
+            earlyPosition = log.positionAt(log.durableIndex());
             state.startTimer(LATE, state.config.timing().beat());
         }
     }
 
     /** Returns the term of the delayed promise if this is its timer, or 0 for any other timer. */
-    long lateTerm(String timer) {
+    long findDelayedTerm(String timer) {
         return timer.equals(LATE) ? lateTerm : 0;
     }
 
-    void answerLate() {
+    void answerDelayedPromise() {
         candidate = lateCandidate;
         answerPromise();
     }
 
     private void answerPromise() {
-        if (candidate == null || !log.promiseDurable()) {
+        if (candidate == null || !log.isPromiseDurable()) {
             return;
         }
-        Position position = log.promised() == lateTerm ? earlyPosition : log.position(log.durableIndex());
-        state.host.send(candidate, new ReplicaMessage.Promised(log.promised(), position));
+        Position position = log.promisedTerm() == lateTerm ? earlyPosition : log.positionAt(log.durableIndex());
+        state.host.send(candidate, new ReplicaMessage.Promised(log.promisedTerm(), position));
         candidate = null;
     }
 
@@ -110,11 +113,19 @@ final class ReplicaVoter {
     void onFetch(NodeId from, ReplicaMessage.Fetch m) {
         long upTo = m.upTo().index();
         if (state.enforces(ReplicaRule.FETCH_ONLY_WHILE_PROMISED)) {
-            boolean valid = log.promised() == m.term() && log.promiseDurable();
+            boolean valid = log.promisedTerm() == m.term() && log.isPromiseDurable();
             if (!valid || !log.contains(m.upTo()) || upTo > log.durableIndex()) {
                 state.explain(
-                        "fetch-refused", "from", from, "term", m.term(), "promised", log.promised(), "upTo", m.upTo());
-                state.host.send(from, new ReplicaMessage.FetchRefused(m.term(), log.promised()));
+                        "fetch-refused",
+                        "from",
+                        from,
+                        "term",
+                        m.term(),
+                        "promised",
+                        log.promisedTerm(),
+                        "upTo",
+                        m.upTo());
+                state.host.send(from, new ReplicaMessage.FetchRefused(m.term(), log.promisedTerm()));
                 return;
             }
         } else {
@@ -126,10 +137,12 @@ final class ReplicaVoter {
             state.host.send(
                     from,
                     new ReplicaMessage.Fetched(
-                            m.term(), m.after(), log.slice(m.after().index() + 1, upTo, state.config.limits())));
+                            m.term(),
+                            m.after(),
+                            log.sliceForMessage(m.after().index() + 1, upTo, state.config.limits())));
         } else {
-            Position hint =
-                    log.lastAtMost(Math.min(m.after().index(), upTo), m.after().term());
+            Position hint = log.findLastAtMost(
+                    Math.min(m.after().index(), upTo), m.after().term());
             state.explain("fetch-mismatch", "from", from, "after", m.after(), "hint", hint);
             state.host.send(from, new ReplicaMessage.FetchMismatch(m.term(), m.after(), hint));
         }
@@ -147,13 +160,13 @@ final class ReplicaVoter {
         if (state.needsSnapshot()) {
             state.host.publish(new ReplicaNotice.SnapshotNeeded(from, log.base()));
         }
-        if (!log.containsOrDropped(m.previous())) {
+        if (!log.containsOrHasCompacted(m.previous())) {
             sendMismatch(from, m);
         } else {
             log.store(
                     m.previous().index(),
                     m.entries(),
-                    state.commit(),
+                    state.commitIndex(),
                     state.enforces(ReplicaRule.CUT_AT_FIRST_DIFFERENCE),
                     state.host);
             compared = Math.max(compared, m.previous().index() + m.entries().size());
@@ -178,7 +191,7 @@ final class ReplicaVoter {
         Invariant.check(
                 from.equals(coordinator),
                 "one-holder-per-term",
-                "term " + term + " of " + coordinator + " and of " + from);
+                "both " + coordinator + " and " + from + " claim to lead term " + term);
     }
 
     // ---- on reception of INSTALL
@@ -190,7 +203,7 @@ final class ReplicaVoter {
         }
         follow(from, m.term());
         state.checkLag(m.commit());
-        if (log.containsOrDropped(m.base())) {
+        if (log.containsOrHasCompacted(m.base())) {
             compared = Math.max(compared, m.base().index());
             advanceCommit(m.commit());
         } else {
@@ -210,7 +223,7 @@ final class ReplicaVoter {
 
     private void sendMismatch(NodeId from, ReplicaMessage.Append m) {
         long at = m.previous().index();
-        Position hint = log.lastAtMost(at, m.previous().term());
+        Position hint = log.findLastAtMost(at, m.previous().term());
         state.explain("append-mismatch", "from", from, "term", m.term(), "previous", m.previous(), "hint", hint);
         answeredRound = Math.max(answeredRound, m.round());
         state.host.send(from, new ReplicaMessage.Mismatch(m.term(), m.previous(), hint, m.round()));
@@ -226,14 +239,15 @@ final class ReplicaVoter {
         if (!state.enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED)) {
             return compared;
         }
-        return log.promiseDurable() ? Math.min(compared, log.durableIndex()) : 0;
+        return log.isPromiseDurable() ? Math.min(compared, log.durableIndex()) : 0;
     }
 
     private void acknowledge(long round) {
         answeredRound = Math.max(answeredRound, round);
         state.host.send(
                 coordinator,
-                new ReplicaMessage.Ack(followedTerm, acknowledgeableIndex(), compared, state.commit(), answeredRound));
+                new ReplicaMessage.Ack(
+                        followedTerm, acknowledgeableIndex(), compared, state.commitIndex(), answeredRound));
     }
 
     // ---- completed writes
@@ -250,7 +264,7 @@ final class ReplicaVoter {
         }
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         candidate = fields.node("asker", candidate);
         lateTerm = fields.number("lateTerm", lateTerm);
         lateCandidate = fields.node("lateAsker", lateCandidate);
@@ -259,6 +273,6 @@ final class ReplicaVoter {
         coordinator = fields.node("coordinator", coordinator);
         compared = fields.number("compared", compared);
         answeredRound = fields.number("answeredRound", answeredRound);
-        ReplicaState.numbers(fields, "unacknowledged", unacknowledged);
+        ReplicaState.saveOrRestoreNumbers(fields, "unacknowledged", unacknowledged);
     }
 }

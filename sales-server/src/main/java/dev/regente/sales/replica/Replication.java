@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Replicates the coordinator's log to the followers, and tracks how far each has acknowledged it. Starts after {@link
- * Adoption}.
+ * Replicates the coordinator's log to the followers, and tracks how far each has acknowledged it. It starts once
+ * {@link Adoption} has brought the coordinator's own log up to date.
  */
 final class Replication {
     private static final String BEAT = "beat";
@@ -41,8 +41,8 @@ final class Replication {
         /** The index that the current probe compares. */
         long probe;
         /**
-         * The value of {@code compared} at the last heartbeat. With fixed resends, no progress since then means that a
-         * message was lost.
+         * The value of {@code compared} at the last heartbeat. If {@link ReplicaConfig#fixedResend} is set, no progress
+         * since then means that a message was lost.
          */
         long comparedAtBeat;
         /**
@@ -98,17 +98,18 @@ final class Replication {
         }
 
         Value toValue() {
-            Value.Rec rec = StateFields.save("follower", this::fields).with("id", id);
+            Value.Rec rec =
+                    StateFields.save("follower", this::saveOrRestoreFields).with("id", id);
             return votes ? rec : rec.with("observes", true);
         }
 
-        static Follower of(Value.Rec rec) {
+        static Follower fromValue(Value.Rec rec) {
             Follower follower = new Follower(rec.node("id"), 1, !rec.has("observes"));
-            StateFields.restore(rec, follower::fields);
+            StateFields.restore(rec, follower::saveOrRestoreFields);
             return follower;
         }
 
-        private void fields(StateFields fields) {
+        private void saveOrRestoreFields(StateFields fields) {
             next = fields.number("next", next);
             durable = fields.number("durable", durable);
             compared = fields.number("compared", compared);
@@ -119,7 +120,7 @@ final class Replication {
             comparedAtBeat = fields.number("comparedAtBeat", comparedAtBeat);
             // This is saved only if it is in use, so that recorded runs keep their fingerprints.
             lossRound = fields.optional("lossRound", lossRound > 0) ? fields.number("lossRound", lossRound) : 0;
-            ReplicaState.numbers(fields, "inFlight", inFlight);
+            ReplicaState.saveOrRestoreNumbers(fields, "inFlight", inFlight);
         }
     }
 
@@ -143,17 +144,17 @@ final class Replication {
         followers.clear();
         updateFollowers();
         startHeartbeatTimer();
-        pushAll();
+        sendMissingEntriesToAll();
     }
 
     void onMembersChanged() {
         updateFollowers();
-        pushAll();
+        sendMissingEntriesToAll();
     }
 
     /**
      * Updates the followers to match the members, and keeps the progress of those that stay. An observer that becomes a
-     * voter starts from scratch, because it may have acknowledged entries with another disk.
+     * voter starts from scratch, because it may have acknowledged entries with another data directory.
      */
     private void updateFollowers() {
         followers.keySet().retainAll(state.roster.ids());
@@ -166,15 +167,15 @@ final class Replication {
     }
 
     /** Returns why the membership cannot change to {@code next} yet, or an empty string if it can. */
-    String membershipChangeBlocker(Roster next) {
-        if (highestOfMajority(log.durableIndex(), follower -> follower.durable) < state.commit()) {
+    String findMembershipChangeBlocker(Roster next) {
+        if (findHighestOfMajority(log.durableIndex(), follower -> follower.durable) < state.commitIndex()) {
             return "a majority of the current members must first store the whole log; try again in a moment";
         }
         for (Follower follower : followers.values()) {
             boolean isNewVoter = !follower.votes && next.votes(follower.id);
-            if (isNewVoter && follower.durable + state.config.limits().entries() < state.commit()) {
+            if (isNewVoter && follower.durable + state.config.limits().entries() < state.commitIndex()) {
                 return follower.id + " must catch up before it can become a voter: it has " + follower.durable + " of "
-                        + state.commit() + " log entries";
+                        + state.commitIndex() + " log entries";
             }
         }
         return "";
@@ -195,7 +196,10 @@ final class Replication {
         return round;
     }
 
-    /** Resets the progress of a follower with a new disk: what the old disk acknowledged is lost. */
+    /**
+     * Resets the progress of a follower whose data directory was replaced, because it no longer has the entries that it
+     * acknowledged.
+     */
     void onNewDisk(NodeId id) {
         if (followers.containsKey(id)) {
             followers.put(id, new Follower(id, log.lastIndex(), state.roster.votes(id)));
@@ -204,16 +208,16 @@ final class Replication {
 
     // ---- sending
 
-    void pushAll() {
-        followers.values().forEach(this::push);
+    void sendMissingEntriesToAll() {
+        followers.values().forEach(this::sendMissingEntries);
     }
 
     /** Sends the entries that the follower lacks, as far as the window allows. */
-    void push(Follower follower) {
+    void sendMissingEntries(Follower follower) {
         while (follower.next > log.base().index()
                 && follower.next <= log.lastIndex()
                 && follower.canSend(state.config.limits().window())) {
-            List<Entry> batch = log.slice(follower.next, log.lastIndex(), state.config.limits());
+            List<Entry> batch = log.sliceForMessage(follower.next, log.lastIndex(), state.config.limits());
             if (follower.inFlight.isEmpty()) {
                 armLossDetection(follower);
             }
@@ -231,19 +235,20 @@ final class Replication {
 
     private void send(Follower follower, long previous, List<Entry> batch) {
         state.host.send(
-                follower.id, new ReplicaMessage.Append(term, log.position(previous), batch, state.commit(), round));
+                follower.id,
+                new ReplicaMessage.Append(term, log.positionAt(previous), batch, state.commitIndex(), round));
     }
 
     private void sendHeartbeat(Follower follower) {
         if (follower.next <= log.base().index()) {
-            state.host.send(follower.id, new ReplicaMessage.Install(term, log.base(), state.commit(), round));
+            state.host.send(follower.id, new ReplicaMessage.Install(term, log.base(), state.commitIndex(), round));
             return;
         }
         long previous = follower.probing ? follower.probe : follower.compared;
         send(follower, Math.max(previous, log.base().index()), List.of());
     }
 
-    /** Starts a new round: heartbeats that every follower answers at once. */
+    /** Starts a new round of heartbeats, which every follower answers at once, and returns the number of the round. */
     long startRound() {
         round++;
         followers.values().forEach(this::sendHeartbeat);
@@ -274,7 +279,7 @@ final class Replication {
 
     // ---- replies
 
-    /** Handles an answer to entries or a heartbeat; false if it is another message. */
+    /** Handles a follower's reply to entries or to a heartbeat. Returns false for any other message. */
     boolean onAnswer(NodeId from, ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Ack ack) {
             onAck(from, ack);
@@ -309,13 +314,13 @@ final class Replication {
         if (follower.hasUnacknowledged() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
             follower.resend();
         }
-        push(follower);
+        sendMissingEntries(follower);
     }
 
     private void onMismatch(NodeId from, ReplicaMessage.Mismatch m) {
         Follower follower = followers.get(from);
-        if (hasForgotten(follower, m) && state.enforces(ReplicaRule.COORDINATOR_REMEMBERS)) {
-            remind(follower);
+        if (hasLostAcknowledgedEntries(follower, m) && state.enforces(ReplicaRule.COORDINATOR_REMEMBERS)) {
+            sendReminderAndReset(follower);
             return;
         }
         follower.round = Math.max(follower.round, Math.min(m.round(), round));
@@ -330,22 +335,22 @@ final class Replication {
                 at - 1,
                 m.hint().index() < log.base().index()
                         ? m.hint().index()
-                        : log.lastAtMost(m.hint().index(), m.hint().term()).index());
+                        : log.findLastAtMost(m.hint().index(), m.hint().term()).index());
         follower.compared = Math.max(follower.durable, Math.min(follower.compared, common));
         follower.probeFrom(common + 1);
-        push(follower);
+        sendMissingEntries(follower);
     }
 
     /**
      * Returns whether a follower lacks entries that it had acknowledged. The round number proves that the mismatch was
      * sent after the acknowledgement.
      */
-    private static boolean hasForgotten(Follower follower, ReplicaMessage.Mismatch m) {
+    private static boolean hasLostAcknowledgedEntries(Follower follower, ReplicaMessage.Mismatch m) {
         return m.previous().index() <= follower.durable && m.round() > follower.round;
     }
 
     /** Tells a follower what it had acknowledged, and resets its progress. */
-    private void remind(Follower follower) {
+    private void sendReminderAndReset(Follower follower) {
         state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
         state.host.send(follower.id, ReplicaMessage.LogEndReply.reminder(follower.durable));
         onNewDisk(follower.id);
@@ -357,23 +362,23 @@ final class Replication {
      * Returns the highest index that a majority has on disk, or 0 if that entry is compacted or belongs to an older
      * term.
      */
-    long committableIndex() {
+    long findCommittableIndex() {
         long own = state.enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED) ? log.durableIndex() : log.lastIndex();
         long index = state.enforces(ReplicaRule.ACK_AFTER_MAJORITY)
-                ? highestOfMajority(own, follower -> follower.durable)
+                ? findHighestOfMajority(own, follower -> follower.durable)
                 : own;
         if (index <= log.base().index()) {
             return 0;
         }
-        return log.term(index) == term || !state.enforces(ReplicaRule.COMMIT_ONLY_OWN_TERM) ? index : 0;
+        return log.termAt(index) == term || !state.enforces(ReplicaRule.COMMIT_ONLY_OWN_TERM) ? index : 0;
     }
 
     /** Returns the newest round that a majority answered, including this node. */
     long confirmedRound() {
-        return highestOfMajority(round, follower -> follower.round);
+        return findHighestOfMajority(round, follower -> follower.round);
     }
 
-    private long highestOfMajority(long own, ToLongFunction<Follower> of) {
+    private long findHighestOfMajority(long own, ToLongFunction<Follower> of) {
         long[] values = new long[state.others.size() + 1];
         int i = 0;
         values[i++] = own;
@@ -386,9 +391,9 @@ final class Replication {
         return values[values.length - state.roster.quorum()];
     }
 
-    void fields(StateFields fields) {
+    void saveOrRestoreFields(StateFields fields) {
         term = fields.number("term", term);
         round = fields.number("round", round);
-        fields.values("followers", followers, Follower::toValue, Follower::of, follower -> follower.id);
+        fields.values("followers", followers, Follower::toValue, Follower::fromValue, follower -> follower.id);
     }
 }

@@ -1,18 +1,23 @@
 package dev.regente.sales.replica;
 
 /**
- * The voting status of a replica, which is stored on its disk. A kernel is told which status to assume for an empty
- * disk.
+ * Says whether a replica may vote. The status is stored in the replica's journal. For a new, empty data directory, the
+ * creator of the replica chooses the status.
  */
 public enum VotingStatus {
-    /** The node votes and may lead. Use this for an empty disk only if all disks are known to be new, as in tests. */
+    /**
+     * The node votes and may lead. Use this for an empty data directory only if the directories of all nodes are known
+     * to be new, as in tests.
+     */
     VOTES("votes"),
     /**
-     * The node sends nothing until it receives {@link ReplicaAsk.Admitted}. Used on a first start. An observer with
-     * this status copies the log, and votes once it is promoted to a voter.
+     * The node sends nothing until it receives {@link ReplicaAsk.Admitted}. This is the status on a first start. An
+     * observer with this status copies the log, and votes once it is promoted to a voter.
      */
     WAITS("not-admitted"),
-    /** The node catches up before it votes. Used for a disk that may have replaced a lost one. */
+    /**
+     * The node catches up before it votes. This is the status of a data directory that may have replaced a lost one.
+     */
     LEARNS("learner");
 
     private final String word;
@@ -21,7 +26,7 @@ public enum VotingStatus {
         this.word = word;
     }
 
-    String word() {
+    String reasonCode() {
         return word;
     }
 }

@@ -29,23 +29,23 @@ final class BackupCommand extends DataFileCommand {
     @Override
     public Integer call() {
         Path file = data.resolve("sales.db");
-        Optional<String> unreadable = unreadableReason(file);
+        Optional<String> unreadable = findUnreadableReason(file);
         if (unreadable.isPresent()) {
-            return usageError(unreadable.get()
+            return reportUsageError(unreadable.get()
                     + ". --data must be a node's data directory, and you must run this command as the node's user");
         }
         if (Files.exists(target)) {
-            return usageError(target + " already exists; choose another file");
+            return reportUsageError(target + " already exists; choose another file");
         }
         try {
-            RestoredCluster members = RestoredCluster.ofNode(data);
+            RestoredCluster members = RestoredCluster.readForBackup(data);
             long index = StateCopy.create(file, target).index();
-            StateCopy.writeMembers(target, members.text());
+            StateCopy.writeMembers(target, members.format());
             return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
-            return failure(e.getMessage());
+            return reportFailure(e.getMessage());
         } catch (IOException e) {
-            return failure(
+            return reportFailure(
                     "cannot read the cluster membership in " + data + ": " + DatabaseException.describeReason(e));
         }
     }

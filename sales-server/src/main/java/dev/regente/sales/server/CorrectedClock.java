@@ -15,7 +15,8 @@ final class CorrectedClock extends Clock {
     /** How long a correction is cached. Nodes compare their clocks far less often than they record sales. */
     private static final long CACHE_NANOS = 1_000_000_000L;
     /**
-     * If the wall clock moves this much more or less than the monotonic clock, it was set, and the cache is discarded.
+     * If the wall clock and the monotonic clock drift apart by this many milliseconds, somebody has set the wall clock,
+     * and the cached correction is discarded.
      */
     private static final long CLOCK_STEP_MILLIS = 20;
 

@@ -19,7 +19,7 @@ abstract class DataFileCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    /** Prints the result; returns the exit code for success. */
+    /** Prints the result, and returns the exit code for success. */
     final int printResult(String message) {
         PrintWriter out = spec.commandLine().getOut();
         out.println(message);
@@ -27,14 +27,14 @@ abstract class DataFileCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    /** Prints an error; returns the exit code for a wrong command line. */
-    final int usageError(String message) {
+    /** Prints an error, and returns the exit code for a wrong command line. */
+    final int reportUsageError(String message) {
         printError(message);
         return ExitCode.USAGE;
     }
 
-    /** Prints an error; returns the exit code for a failed operation or a failed check. */
-    final int failure(String message) {
+    /** Prints an error, and returns the exit code for a failed operation or a failed check. */
+    final int reportFailure(String message) {
         printError(message);
         return ExitCode.SOFTWARE;
     }
@@ -43,7 +43,7 @@ abstract class DataFileCommand implements Callable<Integer> {
      * Returns why a file cannot be read; empty if it can. This keeps a permission problem from being reported as a
      * missing or corrupt file.
      */
-    static Optional<String> unreadableReason(Path file) {
+    static Optional<String> findUnreadableReason(Path file) {
         try {
             Files.newInputStream(file).close();
             return Optional.empty();

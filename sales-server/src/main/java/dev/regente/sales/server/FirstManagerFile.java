@@ -39,7 +39,7 @@ final class FirstManagerFile {
     }
 
     /**
-     * Returns the encoded command, if there is a file.
+     * Returns the encoded command, or empty if the file does not exist.
      *
      * @throws IOException if the file cannot be read or contains something else
      */

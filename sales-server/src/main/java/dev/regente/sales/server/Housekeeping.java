@@ -47,7 +47,7 @@ final class Housekeeping implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param eachSecond another task, run about once a second
+     * @param eachSecond an additional task to run about once a second
      */
     Housekeeping(SalesData database, NodeLog log, NodeSettings settings, Runnable eachSecond) {
         this.database = database;
@@ -57,7 +57,7 @@ final class Housekeeping implements AutoCloseable {
         this.demoData = settings.demoData;
         this.zone = settings.zone;
         this.eachSecond = eachSecond;
-        this.thread = Threads.daemon("housekeeping", this::run);
+        this.thread = Threads.newDaemon("housekeeping", this::run);
         thread.start();
     }
 
@@ -67,7 +67,7 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void run() {
-        Runnable tasks = Threads.guarded(this::runTasks);
+        Runnable tasks = Threads.withFailureReporting(this::runTasks);
         while (!closed) {
             try {
                 wakeUps.tryAcquire(PERIOD_SECONDS, TimeUnit.SECONDS);
@@ -122,7 +122,7 @@ final class Housekeeping implements AutoCloseable {
         if (request.isEmpty()) {
             return;
         }
-        List<User> sampleManagers = sampleManagersToReplace();
+        List<User> sampleManagers = findSampleManagersToReplace();
         if (!sampleManagers.isEmpty()) {
             sampleManagers.forEach(this::closeAccount);
         } else if (database.read(view -> view.hasManager())) {
@@ -144,7 +144,7 @@ final class Housekeeping implements AutoCloseable {
      * if all managers still have the published sample password and this node is reachable from other machines, because
      * nobody can log in as them then. Otherwise returns an empty list.
      */
-    private List<User> sampleManagersToReplace() {
+    private List<User> findSampleManagersToReplace() {
         if (sampleLogins) {
             return List.of();
         }
@@ -161,7 +161,7 @@ final class Housekeeping implements AutoCloseable {
     private void closeAccount(User user) {
         Value.Bytes command =
                 CommandCodec.encode(new Command.CloseAccount(user.cpf(), Optional.empty(), System.currentTimeMillis()));
-        Optional<ClusterStatus.Node> old = log.status().firstVoterUnableToRead(CommandCodec.CLOSED_ACCOUNTS);
+        Optional<ClusterStatus.Node> old = log.status().findVoterUnableToRead(CommandCodec.CLOSED_ACCOUNTS);
         if (old.isPresent()) {
             warnOnce("the sample manager's account must be closed first, but node "
                     + old.get().id().number() + " runs a release that cannot close accounts. Upgrade all nodes");
@@ -190,7 +190,7 @@ final class Housekeeping implements AutoCloseable {
             demoData = false;
         } else if (log.serving()) {
             String hash = PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, DemoData.PASSWORD);
-            Command.Seed seed = DemoData.seed(hash, LocalDate.now(zone));
+            Command.Seed seed = DemoData.createSeed(hash, LocalDate.now(zone));
             logOutcome(
                     submit(CommandCodec.encode(seed)),
                     "Sample data loaded; " + DemoData.LOGINS,

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * The address on which the HTTP server listens, as given with {@code --http}.
  *
  * @param host a host name or a literal address, IPv6 without brackets
- * @param port 0 lets the system choose
+ * @param port the port, or 0 to let the operating system choose one
  */
 public record HttpAddress(String host, int port) {
     private static final Pattern FORM = Pattern.compile("(?:\\[([^\\s\\[\\]]+)]|([^\\s:]+)):([0-9]{1,5})");
@@ -32,27 +32,27 @@ public record HttpAddress(String host, int port) {
      * Returns whether only this machine can reach the host.
      *
      * @param option the command-line option to name in error messages
-     * @throws UncheckedIOException if the host name is unknown now; it may be known later
+     * @throws UncheckedIOException if the host name cannot be resolved at the moment; a later attempt may succeed
      */
     boolean isLoopback(String option) {
-        return resolved(option).isLoopbackAddress();
+        return resolve(option).isLoopbackAddress();
     }
 
     /** Returns whether the host is a wildcard address such as {@code 0.0.0.0}, which clients cannot connect to. */
     boolean isWildcard() {
-        return resolved("--http").isAnyLocalAddress();
+        return resolve("--http").isAnyLocalAddress();
     }
 
     /** Returns whether the host is valid in a URL. Some names that resolve, such as {@code sales_1}, are not. */
     boolean isUrlHost() {
         try {
-            return new URI(url("http", port)).getHost() != null;
+            return new URI(toUrl("http", port)).getHost() != null;
         } catch (URISyntaxException e) {
             return false;
         }
     }
 
-    private InetAddress resolved(String option) {
+    private InetAddress resolve(String option) {
         try {
             return InetAddress.getAllByName(host)[0];
         } catch (UnknownHostException e) {
@@ -62,7 +62,7 @@ public record HttpAddress(String host, int port) {
     }
 
     /** Returns the URL of this host with the actual port. */
-    String url(String scheme, int chosenPort) {
+    String toUrl(String scheme, int chosenPort) {
         return scheme + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + chosenPort;
     }
 }

@@ -98,7 +98,7 @@ final class HttpOptions {
             names = "--proxies",
             paramLabel = "LIST",
             split = ",",
-            converter = Range.class,
+            converter = AddressRangeConverter.class,
             description = {
                 "The addresses of trusted proxies in front of this node, such as"
                         + " 10.0.0.7,10.1.0.0/16. Rate limits then use the client address in X-Forwarded-For.",
@@ -106,7 +106,7 @@ final class HttpOptions {
             })
     List<AddressRange> proxies = List.of();
 
-    /** Checks that other nodes can forward requests to this one. */
+    /** Checks that other nodes can forward requests to this node. */
     void checkHostName() {
         rejectIf(
                 advertised == null && !address.isUrlHost(),
@@ -159,15 +159,22 @@ final class HttpOptions {
                         || String.valueOf(advertised.getHost()).matches("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]"));
     }
 
-    HttpSettings settings(boolean insecure) {
-        Optional<SSLContext> proxyTrust = tls().isPresent()
+    HttpSettings createSettings(boolean insecure) {
+        Optional<SSLContext> proxyTrust = findTlsFiles().isPresent()
                 ? Optional.empty()
                 : Optional.ofNullable(httpsCa).map(ServerTls::trusting);
         return new HttpSettings(
-                address.host(), address.port(), publicHost(), tls(), proxyTrust, limits(), proxies, insecure);
+                address.host(),
+                address.port(),
+                publicHost(),
+                findTlsFiles(),
+                proxyTrust,
+                parseLimits(),
+                proxies,
+                insecure);
     }
 
-    Optional<ServerTls.Source> tls() {
+    Optional<ServerTls.Source> findTlsFiles() {
         if (httpsCert == null && httpsKey == null && httpsPassword == null) {
             return Optional.empty();
         }
@@ -178,15 +185,15 @@ final class HttpOptions {
         return Optional.of(new ServerTls.Source(httpsCert, httpsKey, httpsPassword, httpsCa));
     }
 
-    RequestLimits limits() {
+    RequestLimits parseLimits() {
         return new RequestLimits(
-                rate("--limit-session", limitSession),
-                rate("--limit-address", limitAddress),
-                rate("--limit-login", limitLogin),
-                rate("--limit-accounts", limitAccounts));
+                parseRate("--limit-session", limitSession),
+                parseRate("--limit-address", limitAddress),
+                parseRate("--limit-login", limitLogin),
+                parseRate("--limit-accounts", limitAccounts));
     }
 
-    private static Optional<Rate> rate(String option, String text) {
+    private static Optional<Rate> parseRate(String option, String text) {
         try {
             return text.strip().equals("off") ? Optional.empty() : Optional.of(Rate.parse(text));
         } catch (IllegalArgumentException e) {
@@ -201,17 +208,17 @@ final class HttpOptions {
     }
 
     private String scheme() {
-        return tls().isPresent() ? "https" : "http";
+        return findTlsFiles().isPresent() ? "https" : "http";
     }
 
     /** Returns the URL on which the node listens, with the actual port. */
-    String url(int port) {
-        return address.url(scheme(), port);
+    String listenUrl(int port) {
+        return address.toUrl(scheme(), port);
     }
 
     /** Returns the URL by which clients reach the node. */
-    URI advertised(int port) {
-        return advertised != null ? advertised : URI.create(url(port));
+    URI advertisedUrl(int port) {
+        return advertised != null ? advertised : URI.create(listenUrl(port));
     }
 
     static void rejectIf(boolean wrong, String why) {
@@ -221,7 +228,7 @@ final class HttpOptions {
     }
 
     /** Parses an address or a range of addresses. */
-    static final class Range implements ITypeConverter<AddressRange> {
+    static final class AddressRangeConverter implements ITypeConverter<AddressRange> {
         @Override
         public AddressRange convert(String text) {
             try {

@@ -53,7 +53,7 @@ final class InitManagerCommand extends DataFileCommand {
         } catch (InvalidInput e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         } catch (IOException e) {
-            return failure("cannot write to " + data + ": " + DatabaseException.describeReason(e));
+            return reportFailure("cannot write to " + data + ": " + DatabaseException.describeReason(e));
         }
         return printResult("The node with the data directory " + data
                 + " will create the manager as soon as the cluster has a coordinator,"

@@ -6,17 +6,17 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * Configures the operator's log: a time on each line, and no routine messages of the frameworks. System properties of
- * slf4j's SimpleLogger take precedence.
+ * Configures logging so that each line has a timestamp and the frameworks' routine messages are suppressed. System
+ * properties of slf4j's SimpleLogger take precedence.
  */
 final class LoggingSetup {
     private static final String TIME = "yyyy-MM-dd HH:mm:ss.SSS";
 
     private LoggingSetup() {}
 
-    /** Must be called before the first logger is created. */
+    /** Applies the configuration. It must be called before the first logger is created. */
     static void apply() {
-        if (!journalAddsTime()) {
+        if (!isLoggingToJournald()) {
             setDefault("showDateTime", "true");
             setDefault("dateTimeFormat", TIME);
         }
@@ -38,14 +38,14 @@ final class LoggingSetup {
         }
     }
 
-    /** Returns whether systemd's journal reads the output: it adds the time itself. */
-    private static boolean journalAddsTime() {
+    /** Returns whether the output goes to systemd's journal, which adds its own timestamps. */
+    private static boolean isLoggingToJournald() {
         return System.getenv("JOURNAL_STREAM") != null;
     }
 
     /** Returns the prefix for a line that is printed without a logger. */
-    static String timePrefix() {
-        return journalAddsTime()
+    static String formatTimePrefix() {
+        return isLoggingToJournald()
                 ? ""
                 : DateTimeFormatter.ofPattern(TIME, Locale.ROOT).format(LocalDateTime.now(ZoneId.systemDefault()))
                         + " ";

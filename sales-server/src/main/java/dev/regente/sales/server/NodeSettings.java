@@ -127,7 +127,7 @@ public final class NodeSettings {
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            converter = Zone.class,
+            converter = ZoneConverter.class,
             defaultValue = "America/Sao_Paulo",
             description = "The time zone in which sales are dated. Default: ${DEFAULT-VALUE}.")
     ZoneId zone;
@@ -203,7 +203,7 @@ public final class NodeSettings {
     ReplicatedLog.Settings log = ReplicatedLog.Settings.DEFAULTS;
 
     /** Parses and checks options. */
-    static NodeSettings of(String... options) {
+    static NodeSettings parse(String... options) {
         NodeSettings settings = new NodeSettings();
         new CommandLine(settings).parseArgs(options);
         settings.check();
@@ -215,7 +215,7 @@ public final class NodeSettings {
      * subcommands do not need them.
      *
      * @throws IllegalArgumentException with a one-line message that names the option
-     * @throws java.io.UncheckedIOException if the name of this machine is unknown at this moment
+     * @throws java.io.UncheckedIOException if a host name in the options cannot be resolved at the moment
      */
     void check() {
         requireOption("--id", id);
@@ -230,7 +230,7 @@ public final class NodeSettings {
                 safety == Safety.CLASSIC,
                 "--safety classic is not supported, because without fencing tokens two coordinators"
                         + " could both record sales. Use tokens or leased");
-        boolean encrypted = http.tls().isPresent();
+        boolean encrypted = http.findTlsFiles().isPresent();
         rejectIf(
                 demoControls && !http.isLocalOnly(),
                 "--demo-controls lets anybody stop nodes, so --http and --advertise must be loopback" + " addresses");
@@ -251,7 +251,7 @@ public final class NodeSettings {
         rejectIf(
                 sessionTtl.compareTo(Duration.ofMinutes(1)) < 0 || sessionTtl.compareTo(Duration.ofDays(30)) > 0,
                 "--session-ttl must be between 1m and 720h");
-        http.limits();
+        http.parseLimits();
     }
 
     private static boolean isOnThisMachine(URI address) {
@@ -268,7 +268,7 @@ public final class NodeSettings {
      *
      * @throws IllegalArgumentException if the password file cannot be read, or other users can read it
      */
-    String storeWithPassword() {
+    String buildStoreUrlWithPassword() {
         String password = System.getenv("REGENTE_STORE_PASSWORD");
         if (storePassword != null) {
             password = Security.password("--store-password", storePassword);
@@ -280,33 +280,33 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns a builder for this node's election, before the log is attached. Uses a restored backup's members where
-     * they apply.
+     * Returns a builder for this node's election, before the log is attached. If the data directory was restored from a
+     * backup and {@code --peers} is outdated, the builder uses the members recorded in the backup.
      */
-    ElectionBuilder election() {
+    ElectionBuilder createElectionBuilder() {
         Optional<RestoredCluster> restored = RestoredCluster.read(data);
         if (restored.isEmpty()) {
-            return election(peers);
+            return createElectionBuilder(peers);
         }
-        return election(
-                        restored.get().overridesPeers(options())
+        return createElectionBuilder(
+                        restored.get().overridesPeers(createConfigFromOptions())
                                 ? restored.get().peers()
                                 : peers)
                 .restored();
     }
 
     /** Returns the election configuration from the options alone, ignoring a restored backup. */
-    ElectionConfig options() {
-        return election(peers).build().config();
+    ElectionConfig createConfigFromOptions() {
+        return createElectionBuilder(peers).build().config();
     }
 
-    private ElectionBuilder election(String members) {
+    private ElectionBuilder createElectionBuilder(String members) {
         ElectionBuilder builder = Election.builder(cluster)
                 .node(id)
                 .peers(members)
                 .safety(safety)
                 .algorithm(algorithm)
-                .preemption(preemption())
+                .preemption(resolvePreemption())
                 .clockTolerance(clockTolerance)
                 .data(data);
         timing.describe(builder);
@@ -319,10 +319,10 @@ public final class NodeSettings {
     }
 
     /**
-     * Returns the preemption policy. By default the principal takes over again once it has been healthy for longer than
-     * failure detection takes.
+     * Returns the preemption policy. By default the preferred coordinator (the "principal") takes over again once it
+     * has been healthy for longer than failure detection takes.
      */
-    private Preemption preemption() {
+    private Preemption resolvePreemption() {
         if (preemption != null) {
             return preemption;
         }
@@ -332,7 +332,7 @@ public final class NodeSettings {
     }
 
     HttpSettings httpSettings() {
-        return http.settings(security.insecure());
+        return http.createSettings(security.insecure());
     }
 
     AccountRules accountRules() {
@@ -346,7 +346,7 @@ public final class NodeSettings {
     }
 
     /** Parses a time zone: {@code America/Sao_Paulo}, {@code UTC}, {@code -03:00}. */
-    static final class Zone implements ITypeConverter<ZoneId> {
+    static final class ZoneConverter implements ITypeConverter<ZoneId> {
         @Override
         public ZoneId convert(String text) {
             try {

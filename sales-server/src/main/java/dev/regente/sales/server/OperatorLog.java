@@ -24,12 +24,15 @@ final class OperatorLog implements NodeListener {
     /** The status that a node sends to its peers on a graceful shutdown. Earlier releases send the same text. */
     static final String SHUTTING_DOWN = "it is stopped";
 
-    /** How the status of a node begins during its first start, in this and earlier releases. */
+    /** The prefix of the status that a node reports during its first start, in this and earlier releases. */
     private static final String FIRST_START = "its data directory is new";
 
     private static final String CATCHING_UP = "it is catching up";
 
-    /** How the statuses begin that a healthy peer reports for a while. */
+    /**
+     * The prefixes of the statuses that a healthy peer reports temporarily, and that are therefore not logged as
+     * warnings.
+     */
     private static final List<String> ROUTINE_STATES = List.of(FIRST_START, CATCHING_UP);
 
     /** The reason codes for which a leadership ends although nothing has failed. */
@@ -94,7 +97,7 @@ final class OperatorLog implements NodeListener {
     private final Map<NodeId, Long> processes = new HashMap<>();
     private final Map<NodeId, String> states = new HashMap<>();
     private final Runnable onChange;
-    /** Why the log keeps this node from leading; empty if it does not. */
+    /** Why the state of the replicated log keeps this node from leading; empty if the node is eligible. */
     private String ineligibleReason = "";
 
     /** Creates a log that also runs {@code onChange} whenever this node starts or stops serving. */
@@ -200,7 +203,10 @@ final class OperatorLog implements NodeListener {
                         + describe(reason));
     }
 
-    /** Returns why the log keeps this node from leading; empty if it does not. */
+    /**
+     * Returns why the state of the replicated log keeps this node from leading, or an empty string if the node is
+     * eligible.
+     */
     synchronized String ineligibleReason() {
         return ineligibleReason;
     }

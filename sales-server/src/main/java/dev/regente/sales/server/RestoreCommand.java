@@ -44,27 +44,27 @@ final class RestoreCommand extends DataFileCommand {
     @Override
     public Integer call() {
         if (id < 1) {
-            return usageError("--id must be 1 or more, but was " + id);
+            return reportUsageError("--id must be 1 or more, but was " + id);
         }
-        Optional<String> unreadable = unreadableReason(from);
+        Optional<String> unreadable = findUnreadableReason(from);
         if (unreadable.isPresent()) {
-            return usageError(unreadable.get());
+            return reportUsageError(unreadable.get());
         }
         try {
             if (isInUse(data)) {
-                return usageError(data + " is not an empty directory; restore into a new or empty one");
+                return reportUsageError(data + " is not an empty directory; restore into a new or empty one");
             }
         } catch (IOException e) {
-            return failure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
+            return reportFailure("cannot list the directory " + data + ": " + DatabaseException.describeReason(e));
         }
         try {
             List<String> faults = StateCopy.verify(from);
             if (!faults.isEmpty()) {
-                return failure(from + " failed verification and was not restored: " + faults.get(0));
+                return reportFailure(from + " failed verification and was not restored: " + faults.get(0));
             }
             return restore();
         } catch (DatabaseException e) {
-            return failure(e.getMessage());
+            return reportFailure(e.getMessage());
         }
     }
 
@@ -100,9 +100,9 @@ final class RestoreCommand extends DataFileCommand {
                             : ". The membership was changed before this backup. If you restore on the"
                                     + " same machines, start all nodes with --peers " + members.peers()));
         } catch (DatabaseException | IllegalArgumentException e) {
-            return failure(e.getMessage() + cleanUp(part, existed));
+            return reportFailure(e.getMessage() + cleanUp(part, existed));
         } catch (IOException e) {
-            return failure(
+            return reportFailure(
                     "cannot write to " + data + ": " + DatabaseException.describeReason(e) + cleanUp(part, existed));
         }
     }

@@ -28,7 +28,7 @@ record RestoredCluster(String peers, Set<Integer> removed) {
     static final RestoredCluster UNCHANGED = new RestoredCluster("", Set.of());
 
     /** Returns the membership to record in a backup of this data directory. */
-    static RestoredCluster ofNode(Path data) throws IOException {
+    static RestoredCluster readForBackup(Path data) throws IOException {
         RestoredCluster earlier = read(data).orElse(UNCHANGED);
         Optional<Members.Stored> stored = Members.stored(data);
         if (stored.isEmpty()) {
@@ -42,9 +42,9 @@ record RestoredCluster(String peers, Set<Integer> removed) {
     }
 
     /**
-     * Reads the file of a data directory; empty if no backup was restored into it.
+     * Reads the file {@code restored} in a data directory. Returns empty if no backup was restored into that directory.
      *
-     * @throws IllegalArgumentException if it cannot be read
+     * @throws IllegalArgumentException if the file cannot be read
      */
     static Optional<RestoredCluster> read(Path data) {
         Path file = data.resolve(FILE);
@@ -55,7 +55,7 @@ record RestoredCluster(String peers, Set<Integer> removed) {
         }
     }
 
-    /** Parses the format of {@link #text}. An empty text means that the membership was never changed. */
+    /** Parses the format of {@link #format}. An empty text means that the membership was never changed. */
     static RestoredCluster parse(String text) {
         List<String> lines = text.strip().lines().toList();
         if (lines.isEmpty()) {
@@ -72,15 +72,15 @@ record RestoredCluster(String peers, Set<Integer> removed) {
                 Stream.of(lines.get(1).split(" ")).skip(1).map(Integer::valueOf).collect(Collectors.toSet()));
     }
 
-    String text() {
+    String format() {
         String numbers = removed.stream().sorted().map(each -> " " + each).collect(Collectors.joining());
         return peers.isEmpty() ? "" : "peers " + peers + "\nremoved" + numbers + "\n";
     }
 
-    /** Writes the file of a data directory; durable on return. */
+    /** Writes the file {@code restored} in a data directory. The file is durable when this method returns. */
     void write(Path data) throws IOException {
         Path file = data.resolve(FILE);
-        Files.writeString(file, text(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+        Files.writeString(file, format(), StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
         PrivateFiles.giveToOwnerOfDirectory(file);
     }
 
@@ -112,7 +112,7 @@ record RestoredCluster(String peers, Set<Integer> removed) {
     /**
      * Returns a warning if {@code --peers} conflicts with the backup's membership; empty if there is nothing to report.
      */
-    Optional<String> peersWarning(ElectionConfig options, Path data) {
+    Optional<String> findPeersWarning(ElectionConfig options, Path data) {
         if (hasStoredMembers(data)) {
             return Optional.empty();
         }

@@ -42,7 +42,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.event.Level;
 
-/** A running sales server: the database, the log, the election and HTTP. It is started and closed once. */
+/**
+ * A running sales server: it consists of the database, the command log, the leader election and the HTTP server. It is
+ * started and closed once.
+ */
 public final class SalesNode implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SalesNode.class);
     private static final long HAND_OFF_SECONDS = 3;
@@ -89,8 +92,8 @@ public final class SalesNode implements AutoCloseable {
     /**
      * Creates a node that is not running yet.
      *
-     * @param warmUp present for a temporary warm-up node, which logs nothing; it is called when the node starts or
-     *     stops serving
+     * @param warmUp a callback if this is a temporary node for the JVM warm-up, and otherwise empty. Such a node logs
+     *     nothing, and runs the callback when it starts or stops serving
      */
     private SalesNode(NodeSettings settings, ElectionConfig config, Optional<Runnable> warmUp) {
         this.settings = settings;
@@ -113,7 +116,7 @@ public final class SalesNode implements AutoCloseable {
      * @throws StartException if the node cannot start; no part of it is left running
      */
     static SalesNode start(NodeSettings settings) throws StartException {
-        Election election = settings.election().build();
+        Election election = settings.createElectionBuilder().build();
         if (!settings.skipWarmUp && !WARMED_UP.getAndSet(true)) {
             checkBeforeWarmUp(settings, election);
             LOG.info(
@@ -126,7 +129,7 @@ public final class SalesNode implements AutoCloseable {
                 election.config().self().number(),
                 settings.data);
         RestoredCluster.read(settings.data)
-                .flatMap(restored -> restored.peersWarning(settings.options(), settings.data))
+                .flatMap(restored -> restored.findPeersWarning(settings.createConfigFromOptions(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
         SalesNode node = start(settings, Optional.empty());
         warnIfOpenToOthers(settings.data);
@@ -160,11 +163,11 @@ public final class SalesNode implements AutoCloseable {
         } catch (ElectionStartException | IllegalArgumentException e) {
             throw new StartException(e.getMessage(), e);
         } catch (IOException e) {
-            throw cannotListen(settings, e);
+            throw createCannotListenException(settings, e);
         }
     }
 
-    private static StartException cannotListen(NodeSettings settings, Exception e) {
+    private static StartException createCannotListenException(NodeSettings settings, Exception e) {
         Throwable reason = e;
         while (reason.getCause() != null) {
             reason = reason.getCause();
@@ -179,30 +182,32 @@ public final class SalesNode implements AutoCloseable {
     /**
      * Starts a node without warming up the JVM.
      *
-     * @param warmUp present for a temporary warm-up node; it is called when the node starts or stops serving
+     * @param warmUp a callback if this is a temporary node for the JVM warm-up, and otherwise empty. The node runs the
+     *     callback when it starts or stops serving
      */
     static SalesNode start(NodeSettings settings, Optional<Runnable> warmUp) throws StartException {
-        Election election = settings.election().build();
+        Election election = settings.createElectionBuilder().build();
         SalesNode node = new SalesNode(settings, election.config(), warmUp);
         try {
             // Check the directory before opening the database, because it may belong to another node or process. If it
-            // has election data but no log, the disk may have replaced a lost one.
+            // has election data but no log, it may be the replacement of a lost directory.
             boolean knownDisk = election.control().checkData();
-            node.assemble(election.config(), knownDisk);
+            node.createAndStartParts(election.config(), knownDisk);
             return node;
         } catch (ElectionStartException | DatabaseException | IllegalArgumentException e) {
             node.close();
             throw new StartException(e.getMessage(), e);
         } catch (UncheckedIOException e) {
             node.close();
-            throw cannotListen(settings, e);
+            throw createCannotListenException(settings, e);
         } catch (StartException | RuntimeException e) {
             node.close();
             throw e;
         }
     }
 
-    private void assemble(ElectionConfig config, boolean knownDisk) throws ElectionStartException, StartException {
+    private void createAndStartParts(ElectionConfig config, boolean knownDisk)
+            throws ElectionStartException, StartException {
         openLog(config, knownDisk);
         Optional<DemoControls> demo = settings.demoControls
                 ? Optional.of(
@@ -211,32 +216,32 @@ public final class SalesNode implements AutoCloseable {
         RouteContext services = new RouteContext(
                 data,
                 log,
-                new CorrectedClock(
-                        Clock.systemUTC(), System::nanoTime, () -> log.clocks().correction()),
+                new CorrectedClock(Clock.systemUTC(), System::nanoTime, () -> log.compareClocks()
+                        .correction()),
                 settings.zone,
                 settings.sessionTtl,
                 settings.accountRules(),
                 PasswordHasher.DEFAULT_COST,
                 recentEvents,
                 demo);
-        http = SalesHttp.start(settings.httpSettings(), services, health());
+        http = SalesHttp.start(settings.httpSettings(), services, createHealthView());
         parts.push(http);
-        URI url = settings.http.advertised(http.port());
+        URI url = settings.http.advertisedUrl(http.port());
 
-        ElectionBuilder builder = log.attachTo(settings.election().listener(this::onElection), url);
+        ElectionBuilder builder = log.attachTo(settings.createElectionBuilder().listener(this::onElection), url);
         demo.ifPresent(controls -> builder.attach(controls.attachment()));
         if (settings.trace != null) {
             addTrace(builder);
         }
         election = builder.build();
-        log.connect(election);
+        log.connectToElection(election);
         // The log is closed after the election and before HTTP, so that the last clients get the outcome of their
         // requests.
         parts.push(log);
         election.start();
         runningElection = election;
         parts.push(election);
-        log.started();
+        log.onElectionStarted();
         nonVotingReason = election.whyMute();
         housekeeping = new Housekeeping(data, log, settings, () -> {
             nonVotingReason = election.whyMute();
@@ -248,7 +253,7 @@ public final class SalesNode implements AutoCloseable {
         http.markStarted();
     }
 
-    NodeHealth health() {
+    NodeHealth createHealthView() {
         return new NodeHealth() {
             @Override
             public Optional<String> failure() {
@@ -267,7 +272,7 @@ public final class SalesNode implements AutoCloseable {
 
             @Override
             public Optional<Instant> nodeCertificateExpiry() {
-                // HTTP answers before the election starts.
+                // The election may still be null, because the HTTP server starts first.
                 return Optional.ofNullable(runningElection)
                         .flatMap(it -> it.control().certificateEnd());
             }
@@ -276,7 +281,7 @@ public final class SalesNode implements AutoCloseable {
 
     private void openLog(ElectionConfig config, boolean knownDisk) {
         if (settings.store != null) {
-            SharedDatabase shared = SharedDatabase.open(settings.storeWithPassword(), settings.cluster);
+            SharedDatabase shared = SharedDatabase.open(settings.buildStoreUrlWithPassword(), settings.cluster);
             data = shared;
             log = new SharedLog(config, shared, operatorLog);
         } else {
@@ -300,7 +305,7 @@ public final class SalesNode implements AutoCloseable {
         }
     }
 
-    /** Called on the election's listener thread only. */
+    /** Handles an event of the election. It is called only on the election's listener thread. */
     private void onElection(ElectionEvent event) {
         recentEvents.add(event);
         operatorLog.logEvent(event);
@@ -336,7 +341,8 @@ public final class SalesNode implements AutoCloseable {
     private void publishState() {
         // Without the lock, the housekeeping thread could overwrite the final status of a shutdown with an older one.
         synchronized (publishedState) {
-            String state = stopping ? OperatorLog.SHUTTING_DOWN : log.trouble().orElse(operatorLog.ineligibleReason());
+            String state =
+                    stopping ? OperatorLog.SHUTTING_DOWN : log.unhealthyReason().orElse(operatorLog.ineligibleReason());
             if (failure.isDone()) {
                 state = "it has failed and is exiting: " + failure.join();
             }
@@ -354,7 +360,7 @@ public final class SalesNode implements AutoCloseable {
         return election;
     }
 
-    /** Returns the database of this node; null if it is a shared one. */
+    /** Returns the database of this node, or null if the node uses a shared database. */
     SalesDatabase database() {
         return data instanceof SalesDatabase own ? own : null;
     }
@@ -363,7 +369,7 @@ public final class SalesNode implements AutoCloseable {
         return log;
     }
 
-    /** Completes with the reason if this node has failed; it then only waits to be closed. */
+    /** Returns a future that completes with the reason when this node fails. A failed node only waits to be closed. */
     CompletableFuture<String> failure() {
         return failure;
     }

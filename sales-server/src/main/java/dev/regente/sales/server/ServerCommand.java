@@ -9,7 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code regente server}: one node of the sales server. */
+/** The command {@code regente server}, which runs one node of the sales server. */
 @Command(
         name = "server",
         description = "Runs one node of the sales server until it is stopped.",
@@ -42,7 +42,8 @@ public final class ServerCommand implements Callable<Integer> {
             node = SalesNode.start(settings);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
-        } catch (UncheckedIOException e) { // a host name does not resolve yet
+        } catch (UncheckedIOException e) {
+            // A host name cannot be resolved yet, so a restart may help.
             printError(e.getMessage());
             return 1;
         } catch (StartException e) {
@@ -52,7 +53,7 @@ public final class ServerCommand implements Callable<Integer> {
         }
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
         PrintWriter out = spec.commandLine().getOut();
-        out.println("node " + settings.id + " is ready: " + settings.http.url(node.httpPort()));
+        out.println("node " + settings.id + " is ready: " + settings.http.listenUrl(node.httpPort()));
         out.flush();
         String reason = node.failure().join();
         printError("node " + settings.id + " is exiting: " + reason);
@@ -62,7 +63,7 @@ public final class ServerCommand implements Callable<Integer> {
 
     private void printError(String what) {
         PrintWriter err = spec.commandLine().getErr();
-        err.println(LoggingSetup.timePrefix() + spec.qualifiedName() + ": " + what);
+        err.println(LoggingSetup.formatTimePrefix() + spec.qualifiedName() + ": " + what);
         err.flush();
     }
 }

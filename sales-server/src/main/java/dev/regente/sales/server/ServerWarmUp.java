@@ -56,7 +56,10 @@ final class ServerWarmUp implements AutoCloseable {
     private final long deadlineNanos;
     private final HttpClient client;
     private final List<SalesNode> nodes = new ArrayList<>();
-    /** Released whenever a node changes, so that waiting needs no polling. */
+    /**
+     * Released whenever a node starts or stops serving or an awaited future completes, so that waiting needs no
+     * polling.
+     */
     private final Semaphore changed = new Semaphore(0);
 
     private ServerWarmUp(Path directory, ZoneId zone, long deadlineNanos) {
@@ -69,7 +72,7 @@ final class ServerWarmUp implements AutoCloseable {
                 .build();
     }
 
-    /** Runs the warm-up. If it fails or takes too long, as on a busy machine, the node starts anyway. */
+    /** Runs the warm-up. If it fails or takes too long, for example on a busy machine, the node starts anyway. */
     static void run(ZoneId zone) {
         run(zone, TIMEOUT);
     }
@@ -79,9 +82,9 @@ final class ServerWarmUp implements AutoCloseable {
      * the cluster may need this node. An unfinished warm-up stops by itself in the background.
      */
     static boolean run(ZoneId zone, Duration timeout) {
-        CompletableFuture<Void> warmUp =
-                CompletableFuture.runAsync(() -> warmUpOrThrow(zone, timeout), task -> Threads.daemon("rehearsal", task)
-                        .start());
+        CompletableFuture<Void> warmUp = CompletableFuture.runAsync(
+                () -> warmUpOrThrow(zone, timeout),
+                task -> Threads.newDaemon("rehearsal", task).start());
         String reason;
         try {
             warmUp.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -117,9 +120,9 @@ final class ServerWarmUp implements AutoCloseable {
     private void runWorkload() throws IOException, InterruptedException, StartException {
         for (int id = 1; id <= NODES; id++) {
             await(() -> true);
-            nodes.add(SalesNode.start(settings(id), Optional.of(changed::release)));
+            nodes.add(SalesNode.start(createSettings(id), Optional.of(changed::release)));
         }
-        seed();
+        loadSampleData();
         String seller = logIn("45678901234");
         for (int i = 0; i <= HAND_OFFS; i++) {
             for (int j = 0; j < SALES_BETWEEN_HAND_OFFS; j++) {
@@ -128,27 +131,27 @@ final class ServerWarmUp implements AutoCloseable {
                 send(nodes.get((i + j) % NODES), "POST", "/api/sales", seller, sale);
             }
             if (i < HAND_OFFS) {
-                handOff();
+                transferLeadership();
             }
         }
         String manager = logIn("56789012345");
-        send(coordinator(), "GET", "/api/reports/best-seller", manager, "");
-        send(coordinator(), "GET", "/api/cluster", manager, "");
+        send(awaitCoordinator(), "GET", "/api/reports/best-seller", manager, "");
+        send(awaitCoordinator(), "GET", "/api/cluster", manager, "");
     }
 
-    private void seed() throws IOException, InterruptedException {
+    private void loadSampleData() throws IOException, InterruptedException {
         Value.Bytes seed =
                 CommandCodec.encode(DemoData.seed(PasswordHasher.hashBlocking(PASSWORD_COST, DemoData.PASSWORD)));
         CompletableFuture<Decision> seeded;
         do {
-            seeded = coordinator().log().submit(seed).toCompletableFuture();
+            seeded = awaitCoordinator().log().submit(seed).toCompletableFuture();
             await(seeded);
         } while (seeded.isCompletedExceptionally());
     }
 
     /** Transfers leadership. If no other node is ready, the coordinator stays the same. */
-    private void handOff() throws IOException, InterruptedException {
-        SalesNode leaving = coordinator();
+    private void transferLeadership() throws IOException, InterruptedException {
+        SalesNode leaving = awaitCoordinator();
         long token = leaving.log().status().token();
         CompletableFuture<HandOffResult> handedOff = leaving.election().handOff(0);
         await(handedOff);
@@ -162,12 +165,12 @@ final class ServerWarmUp implements AutoCloseable {
      * Returns a node's settings. Higher ids connect to lower ones, so each node needs only the ports of those started
      * before it.
      */
-    private NodeSettings settings(int self) {
+    private NodeSettings createSettings(int self) {
         String peers = IntStream.rangeClosed(1, NODES)
                 .mapToObj(id -> id + "=127.0.0.1:"
                         + (id < self ? nodes.get(id - 1).election().port() : id == self ? 0 : id))
                 .collect(Collectors.joining(","));
-        return NodeSettings.of(
+        return NodeSettings.parse(
                 "--id=" + self,
                 "--peers=" + peers,
                 "--http=127.0.0.1:0",
@@ -180,7 +183,7 @@ final class ServerWarmUp implements AutoCloseable {
                 "--preemption=manual");
     }
 
-    private SalesNode coordinator() throws IOException, InterruptedException {
+    private SalesNode awaitCoordinator() throws IOException, InterruptedException {
         await(() -> nodes.stream().anyMatch(node -> node.log().serving()));
         return nodes.stream().filter(node -> node.log().serving()).findFirst().orElse(nodes.get(0));
     }
@@ -204,7 +207,7 @@ final class ServerWarmUp implements AutoCloseable {
 
     private String logIn(String cpf) throws IOException, InterruptedException {
         String body = "{\"cpf\":\"" + cpf + "\",\"password\":\"" + DemoData.PASSWORD + "\"}";
-        Matcher token = TOKEN.matcher(send(coordinator(), "POST", "/api/session", "", body));
+        Matcher token = TOKEN.matcher(send(awaitCoordinator(), "POST", "/api/session", "", body));
         if (!token.find()) {
             throw new IOException("the login response contained no token");
         }
@@ -222,7 +225,7 @@ final class ServerWarmUp implements AutoCloseable {
                 .build();
         HttpResponse<String> answer = client.send(request, HttpResponse.BodyHandlers.ofString());
         if (answer.statusCode() == 503) {
-            return send(coordinator(), method, path, token, body);
+            return send(awaitCoordinator(), method, path, token, body);
         }
         if (answer.statusCode() / 100 != 2) {
             throw new IOException(path + " returned HTTP status " + answer.statusCode());

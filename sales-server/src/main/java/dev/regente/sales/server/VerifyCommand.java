@@ -25,9 +25,9 @@ final class VerifyCommand extends DataFileCommand {
 
     @Override
     public Integer call() {
-        Optional<String> unreadable = unreadableReason(file);
+        Optional<String> unreadable = findUnreadableReason(file);
         if (unreadable.isPresent()) {
-            return usageError(unreadable.get());
+            return reportUsageError(unreadable.get());
         }
         try {
             List<String> faults = StateCopy.verify(file);
@@ -35,10 +35,10 @@ final class VerifyCommand extends DataFileCommand {
                 return printResult("No problems found. The file contains the log up to entry "
                         + StateCopy.readPosition(file).index());
             }
-            faults.forEach(this::failure);
+            faults.forEach(this::reportFailure);
             return ExitCode.SOFTWARE;
         } catch (DatabaseException e) {
-            return failure(e.getMessage());
+            return reportFailure(e.getMessage());
         }
     }
 }

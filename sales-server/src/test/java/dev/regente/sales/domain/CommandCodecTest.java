@@ -94,7 +94,7 @@ class CommandCodecTest {
         assertRejected(Value.rec("dance").with("v", 1), "unknown command dance");
         assertRejected(Value.rec("close-session").with("v", 1), "no field token");
         assertRejected(Value.rec("close-session").with("v", 1).with("token", "text"), "wrong type");
-        assertRejected(Value.of(1), "expected a record");
+        assertRejected(Value.of(1), "expected the log entry to be an encoded record");
         assertThatThrownBy(() -> CommandCodec.decode(Value.of(new byte[] {9})))
                 .isInstanceOf(IllegalArgumentException.class);
     }

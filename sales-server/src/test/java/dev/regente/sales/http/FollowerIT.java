@@ -74,7 +74,7 @@ class FollowerIT {
     /** During a hand-off, the old coordinator redirects requests that it no longer accepts. */
     @Test
     void requestDuringHandOffIsRedirected() throws Exception {
-        coordinator.log.failWith(LogException.leadMoving("handing off"));
+        coordinator.log.failWith(LogException.leadershipMoving("handing off"));
         var asked = CompletableFuture.supplyAsync(
                 () -> coordinator.post("/api/sales", ana, sale("moving", "martins-1", "1")));
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
@@ -88,7 +88,7 @@ class FollowerIT {
     /** A client that accepts old data gets it from this node, even if its lead ends at that moment. */
     @Test
     void staleReadIsNeverRedirected() throws Exception {
-        coordinator.log.failWith(LogException.leadMoving("handing off"));
+        coordinator.log.failWith(LogException.leadershipMoving("handing off"));
         var asked = CompletableFuture.supplyAsync(() -> coordinator.get("/api/stores?stale=true", ana));
         assertThatThrownBy(() -> asked.get(200, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
         coordinator.log.follow(follower.uri("/"));

@@ -578,7 +578,7 @@ class SalesHttpIT {
         assertProblem(notDone, 503, "not-committed", "not-done");
         assertThat(notDone.response().headers().firstValue("Retry-After")).contains("1");
         assertProblem(server.get("/api/stores", ana), 503, "not-committed", "not-done");
-        server.log.failWith(LogException.unknown("no majority answered in time"));
+        server.log.failWith(LogException.unknownOutcome("no majority answered in time"));
         assertProblem(server.post("/api/sales", ana, sale("a", "martins-1", "1")), 503, "outcome-unknown", "unknown");
     }
 

@@ -81,7 +81,7 @@ class ContactKernelTest {
                 .containsExactly(ADDRESS, "n2 <- LogEnd[lastIndex=0]", "timer contact");
         assertThat(on(new Event.Received<>(N2, new ContactMessage.AddressReceived())))
                 .isEmpty();
-        assertThat(on(new Event.Asked<>(new ContactAsk.ReportLogEnd(7)))).isEmpty();
+        assertThat(on(new Event.Asked<>(new ContactRequest.ReportLogEnd(7)))).isEmpty();
         for (int i = 0; i < 2; i++) {
             assertThat(on(new Event.TimerFired<>("contact")))
                     .as("again, as a message may be lost")
@@ -110,7 +110,7 @@ class ContactKernelTest {
     void changedStateIsSentAtOnce() {
         on(new Event.LinkUp<>(N2));
         on(new Event.Received<>(N2, new ContactMessage.AddressReceived()));
-        assertThat(on(new Event.Asked<>(new ContactAsk.ReportState("its disk is full"))))
+        assertThat(on(new Event.Asked<>(new ContactRequest.ReportState("its disk is full"))))
                 .containsExactly(ADDRESS.replace("state=", "state=its disk is full"));
     }
 
@@ -124,7 +124,7 @@ class ContactKernelTest {
     @Test
     void commandsOfOperatorsAreSentAndPublished() {
         Value.Bytes payload = Value.of(new byte[] {1});
-        assertThat(on(new Event.Asked<>(new ContactAsk.Send(N2, new ContactMessage.OperatorCommand(payload)))))
+        assertThat(on(new Event.Asked<>(new ContactRequest.Send(N2, new ContactMessage.OperatorCommand(payload)))))
                 .containsExactly("n2 <- " + new ContactMessage.OperatorCommand(payload));
         assertThat(on(new Event.Received<>(N2, new ContactMessage.OperatorCommand(payload))))
                 .containsExactly(
@@ -135,7 +135,7 @@ class ContactKernelTest {
     void stateAndMessagesSurviveEncoding() throws Exception {
         on(new Event.LinkUp<>(N2));
         on(new Event.Received<>(N2, new ContactMessage.AddressReceived()));
-        on(new Event.Asked<>(new ContactAsk.ReportLogEnd(3)));
+        on(new Event.Asked<>(new ContactRequest.ReportLogEnd(3)));
         on(new Event.TimerFired<>("contact"));
         ContactKernel other = new ContactKernel(HERE, 5);
         other.restore(kernel.save());

@@ -85,7 +85,7 @@ class ReplicatedLogTest {
                         },
                         failure::complete) {
                     @Override
-                    boolean ask(Attachment<?> kernel, Supplier<Ask> request) {
+                    boolean sendToKernel(Attachment<?> kernel, Supplier<Ask> request) {
                         if (running) {
                             onAsk(request.get());
                         }
@@ -97,13 +97,14 @@ class ReplicatedLogTest {
                         return new Leadership(Optional.of(NodeId.of(2)), 4, false, false, Instant.EPOCH);
                     }
                 };
-        log.connect(election);
+        log.connectToElection(election);
     }
 
     private void onAsk(Ask ask) {
         if (ask instanceof ReplicaAsk.Compact compact) {
             compactions.add(compact);
-        } else if (ask instanceof ContactAsk.Send send && send.message() instanceof ContactMessage.SnapshotPart piece) {
+        } else if (ask instanceof ContactRequest.Send send
+                && send.message() instanceof ContactMessage.SnapshotPart piece) {
             pieces.add(piece);
         } else if (ask instanceof ReplicaAsk.ProposeAll all) {
             asked.addAll(all.proposals());
@@ -165,22 +166,22 @@ class ReplicatedLogTest {
         var second = log.submit(SEED).toCompletableFuture();
         log.onReplica(new ReplicaNotice.RequestRefused(1, true, "not-serving"));
         log.onReplica(new ReplicaNotice.RequestRefused(2, false, "lead-ended"));
-        assertThat(cause(first::join).surelyNotDone()).isTrue();
+        assertThat(cause(first::join).isCertainlyNotDone()).isTrue();
         assertThat(cause(first::join)).hasMessage("this node is not the coordinator");
-        assertThat(cause(second::join).surelyNotDone()).isFalse();
+        assertThat(cause(second::join).isCertainlyNotDone()).isFalse();
     }
 
     @Test
     void unconfirmedReadIsSurelyNotDone() {
         var read = log.confirmRead().toCompletableFuture();
         log.onReplica(new ReplicaNotice.RequestRefused(1, false, "lead-ended"));
-        assertThat(cause(read::join).surelyNotDone()).isTrue();
+        assertThat(cause(read::join).isCertainlyNotDone()).isTrue();
     }
 
     @Test
     void stoppingNodeRejectsProposals() {
         running = false;
-        assertThat(cause(() -> log.submit(SEED).toCompletableFuture().join()).surelyNotDone())
+        assertThat(cause(() -> log.submit(SEED).toCompletableFuture().join()).isCertainlyNotDone())
                 .isTrue();
     }
 
@@ -260,11 +261,14 @@ class ReplicatedLogTest {
                 Statement statement = other.createStatement()) {
             statement.execute("BEGIN IMMEDIATE");
             log.onReplica(new ReplicaNotice.Committed(2, 4, SEED, request));
-            assertThat(cause(sale::join).surelyNotDone()).as("the log holds it").isFalse();
-            assertThat(cause(read::join).leadMoving())
+            assertThat(cause(sale::join).isCertainlyNotDone())
+                    .as("the log holds it")
+                    .isFalse();
+            assertThat(cause(read::join).isLeadershipMoving())
                     .as("another node can answer")
                     .isTrue();
-            assertThat(log.trouble()).hasValueSatisfying(why -> assertThat(why).contains("sales.db"));
+            assertThat(log.unhealthyReason())
+                    .hasValueSatisfying(why -> assertThat(why).contains("sales.db"));
             assertThat(log.serving()).isFalse();
             assertThat(failure).isNotDone();
             statement.execute("ROLLBACK");
@@ -272,7 +276,7 @@ class ReplicatedLogTest {
         awaitApplied();
         assertThat(database.applied()).isEqualTo(2);
         assertThat(database.<Boolean>read(view -> view.isEmpty())).isFalse();
-        assertThat(log.trouble()).isEmpty();
+        assertThat(log.unhealthyReason()).isEmpty();
     }
 
     private static void awaitUninterruptibly(CountDownLatch latch) {

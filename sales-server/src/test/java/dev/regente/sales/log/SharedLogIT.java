@@ -39,7 +39,7 @@ class SharedLogIT {
         try (SharedDatabase database = SharedDatabase.open(url, "test");
                 SharedLog log =
                         new SharedLog(ReplicatedLogTest.election().config(), database, new IgnoringListener())) {
-            log.connect(ReplicatedLogTest.election());
+            log.connectToElection(ReplicatedLogTest.election());
             execute(url, "ALTER TABLE meta RENAME TO away");
             log.onElection(new ElectionEvent(ElectionEvent.Kind.ELECTED, SELF, 3, true, "", null, 0, 0));
             TimeUnit.MILLISECONDS.sleep(500);

@@ -63,15 +63,15 @@ class SnapshotTransferTest {
                 SnapshotTransfer giver = transfer(one, "n1");
                 SnapshotTransfer taker = transfer(two, "n2")) {
             taker.fetch(SOURCE, 0);
-            giver.serve(SOURCE, next(ContactMessage.SnapshotPartRequest.class));
-            taker.receive(SOURCE, next(ContactMessage.SnapshotPart.class));
+            giver.onPartRequested(SOURCE, next(ContactMessage.SnapshotPartRequest.class));
+            taker.onPartReceived(SOURCE, next(ContactMessage.SnapshotPart.class));
             assertNotNull(completed.poll(30, TimeUnit.SECONDS));
 
-            taker.serve(OTHER, new ContactMessage.SnapshotPartRequest(0, 0, 0));
+            taker.onPartRequested(OTHER, new ContactMessage.SnapshotPartRequest(0, 0, 0));
             for (int i = 0; i < 200; i++) {
                 taker.fetch(SOURCE, 0);
             }
-            taker.finish();
+            taker.finishDownload();
             otherAnswers.countDown();
             next(ContactMessage.SnapshotPart.class);
 

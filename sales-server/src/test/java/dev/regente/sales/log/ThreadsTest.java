@@ -23,7 +23,7 @@ class ThreadsTest {
     @Test
     void exceptionThatEndsThreadBecomesError() throws Exception {
         IllegalStateException defect = new IllegalStateException("a defect");
-        run(Threads.daemon("essential", () -> {
+        run(Threads.newDaemon("essential", () -> {
             throw defect;
         }));
         assertThat(uncaught).singleElement().isInstanceOf(Error.class);
@@ -33,7 +33,7 @@ class ThreadsTest {
     @Test
     void errorsReachHandlerAndRepetitionGoesOn() throws Exception {
         List<Integer> calls = new ArrayList<>();
-        Runnable task = Threads.guarded(() -> {
+        Runnable task = Threads.withFailureReporting(() -> {
             calls.add(calls.size());
             switch (calls.size()) {
                 case 1 -> throw new IllegalStateException("a defect");

@@ -119,7 +119,9 @@ class LearnerTest {
 
     private static final long COPY = 5;
 
-    /** Node 1 of three with entries of these terms, whose disk returned from a copy. The others hold these positions. */
+    /**
+     * Node 1 of three with entries of these terms, whose disk returned from a copy. The others hold these positions.
+     */
     private static TestReplica returned(Position second, Position third, long... terms) {
         TestReplica node = TestReplica.copied(COPY, 3, terms);
         answer(node, N2, second);
@@ -215,7 +217,7 @@ class LearnerTest {
     void cloneEndsVoteAndThePromiseThatWaitsForTheDisk() {
         TestReplica node = TestReplica.with(3, 1, 1);
         node.receive(N2, new Promise(4));
-        assertThat(node.ask(new ReplicaAsk.Returned(17)))
+        assertThat(node.ask(new ReplicaAsk.RestoredFromCopy(17)))
                 .contains("notice Eligible[eligible=false, reason=returned-from-copy]");
         node.makeDurable();
         assertThat(node.output()).noneMatch(each -> each.contains("Promised"));
@@ -223,7 +225,7 @@ class LearnerTest {
 
         long first = node.nonce();
         answer(node, N2, new Position(1, 2));
-        node.ask(new ReplicaAsk.Returned(18));
+        node.ask(new ReplicaAsk.RestoredFromCopy(18));
         assertThat(node.nonce()).isNotEqualTo(first);
         answer(node, N3, new Position(1, 2));
         assertThat(node.kernel().votes()).as("n2 has not answered again").isFalse();
@@ -234,7 +236,7 @@ class LearnerTest {
     @Test
     void coordinatorStopsServingAfterItsClone() {
         TestReplica node = TestReplica.serving();
-        node.ask(new ReplicaAsk.Returned(17));
+        node.ask(new ReplicaAsk.RestoredFromCopy(17));
         assertThat(node.kernel().serves()).isFalse();
     }
 
@@ -270,12 +272,12 @@ class LearnerTest {
         TestReplica node = TestReplica.with(2, 1, 1, 2);
         node.receive(N2, new Append(2, new Position(2, 3), List.of(), 2, 1));
         for (long reported : new long[] {2, 3, 9}) {
-            node.ask(new ReplicaAsk.Remind(N3, reported));
+            node.ask(new ReplicaAsk.RemindRestartedPeer(N3, reported));
             assertThat(node.output())
                     .as("%s entries", reported)
                     .containsExactly("to n3 LogEndReply[nonce=0, last=2, promised=0, votes=true]");
         }
-        node.ask(new ReplicaAsk.Remind(N3, 0));
+        node.ask(new ReplicaAsk.RemindRestartedPeer(N3, 0));
         assertThat(node.output()).isEmpty();
     }
 

@@ -104,8 +104,10 @@ class AfterChangeIT {
         }
         cluster.start(2, peers(1, -2));
         cluster.start(3, peers(1, -3));
-        await("node 1 has stopped", () -> cluster.node(1).log().trouble().isPresent());
-        assertThat(cluster.node(1).log().trouble().orElseThrow()).contains("stale", "up to entry");
+        await(
+                "node 1 has stopped",
+                () -> cluster.node(1).log().unhealthyReason().isPresent());
+        assertThat(cluster.node(1).log().unhealthyReason().orElseThrow()).contains("stale", "up to entry");
         assertThat(cluster.serves(1)).isFalse();
         cluster.record("afterwards");
         awaitSales(3, 2, 3);

@@ -20,7 +20,7 @@ class FailedStartIT {
     Path dir;
 
     private NodeSettings settings(int httpPort, int electionPort, Path trace) {
-        return NodeSettings.of(
+        return NodeSettings.parse(
                 "--id=1",
                 "--peers=1=127.0.0.1:" + electionPort,
                 "--http=127.0.0.1:" + httpPort,

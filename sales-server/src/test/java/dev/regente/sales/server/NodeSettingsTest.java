@@ -16,7 +16,7 @@ import picocli.CommandLine;
 class NodeSettingsTest {
     @Test
     void defaultLimitsAllowBenchmarkAndImport() {
-        RequestLimits defaults = NodeSettings.of("--id=1", "--peers=1=127.0.0.1:1", "--http=127.0.0.1:0", "--data=d")
+        RequestLimits defaults = NodeSettings.parse("--id=1", "--peers=1=127.0.0.1:1", "--http=127.0.0.1:0", "--data=d")
                 .httpSettings()
                 .limits();
         // 64 clients with one session, and five times what was ever measured here
@@ -99,6 +99,6 @@ class NodeSettingsTest {
     }
 
     private static NodeSettings settings(String options) {
-        return NodeSettings.of(options.strip().split(" +"));
+        return NodeSettings.parse(options.strip().split(" +"));
     }
 }

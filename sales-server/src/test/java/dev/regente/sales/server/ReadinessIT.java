@@ -104,7 +104,7 @@ class ReadinessIT {
             await("its election and its log wait for node 1", () -> {
                 String state = original.election().explain().toString();
                 return state.contains("waits for the records of [n1]")
-                        && original.health().ineligibleReason().isPresent();
+                        && original.createHealthView().ineligibleReason().isPresent();
             });
             assertThat(ready(cluster, 3).status()).isEqualTo(503);
             cluster.start(1);

@@ -56,7 +56,7 @@ class ReleasedDataIT {
     }
 
     private SalesNode start(String data, int id, String peers) throws Exception {
-        SalesNode node = SalesNode.start(NodeSettings.of(
+        SalesNode node = SalesNode.start(NodeSettings.parse(
                 "--id=" + id,
                 "--peers=" + peers,
                 "--bind=127.0.0.1:0",

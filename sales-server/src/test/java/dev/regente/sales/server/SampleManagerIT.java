@@ -34,7 +34,7 @@ class SampleManagerIT {
                 TestCluster.ALONE,
                 "--no-rehearsal"));
         options.addAll(List.of(more));
-        return SalesNode.start(NodeSettings.of(options.toArray(String[]::new)));
+        return SalesNode.start(NodeSettings.parse(options.toArray(String[]::new)));
     }
 
     private static TestCluster.Answer logIn(SalesNode node, String cpf, String password) throws Exception {

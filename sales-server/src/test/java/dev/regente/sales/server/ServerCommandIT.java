@@ -153,7 +153,7 @@ class ServerCommandIT {
     }
 
     private static NodeSettings settings(int port, Path data) {
-        return NodeSettings.of(
+        return NodeSettings.parse(
                 "--id=1",
                 "--peers=1=127.0.0.1:" + port,
                 "--http=127.0.0.1:0",

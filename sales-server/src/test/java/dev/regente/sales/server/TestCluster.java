@@ -32,7 +32,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
-/** Whole servers in one process, with real sockets and real disks. Starting three takes seconds: tests of a class share them. */
+/**
+ * Whole servers in one process, with real sockets and real disks. Starting three takes seconds: tests of a class share
+ * them.
+ */
 final class TestCluster implements AutoCloseable {
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
@@ -125,7 +128,7 @@ final class TestCluster implements AutoCloseable {
         if (!all.containsAll(PATIENT)) {
             all.add("--preemption=after-stable:1s");
         }
-        NodeSettings settings = NodeSettings.of(all.toArray(String[]::new));
+        NodeSettings settings = NodeSettings.parse(all.toArray(String[]::new));
         settings.log = log;
         nodes.put(id, SalesNode.start(settings));
     }

@@ -38,7 +38,12 @@ public final class PasswordHasher implements AutoCloseable {
         this.cost = cost;
         this.dummyHash = hashBlocking(cost, "nobody's password");
         this.threads = new ThreadPoolExecutor(
-                2, 2, 10, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), Threads.daemonFactory("passwords"));
+                2,
+                2,
+                10,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(MAX_QUEUED),
+                Threads.newDaemonFactory("passwords"));
         threads.allowCoreThreadTimeOut(true);
     }
 

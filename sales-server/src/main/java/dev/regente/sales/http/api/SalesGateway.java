@@ -50,7 +50,7 @@ public final class SalesGateway {
             try {
                 decisionExecutor.execute(work);
             } catch (RejectedExecutionException e) {
-                throw LogException.unknown("the node is shutting down");
+                throw LogException.unknownOutcome("the node is shutting down");
             }
         };
     }
@@ -171,6 +171,6 @@ public final class SalesGateway {
     Optional<ClusterStatus.Node> findVoterUnableToRead(long layout) {
         return layout <= CommandCodec.VERSION || database.read(SalesView::formatVersion) >= layout
                 ? Optional.empty()
-                : log.status().firstVoterUnableToRead(layout);
+                : log.status().findVoterUnableToRead(layout);
     }
 }

@@ -85,7 +85,7 @@ public final class Problem extends RuntimeException {
     }
 
     public static Problem of(LogException log) {
-        return log.surelyNotDone()
+        return log.isCertainlyNotDone()
                 ? retryLater(
                         503, "not-committed", 1, "the request was not carried out: " + log.getMessage() + "; try again")
                 : unknownOutcome(

@@ -57,7 +57,7 @@ public final class EventRoutes implements AutoCloseable {
     private final List<EventSubscriber> listeners = new CopyOnWriteArrayList<>();
     private final Semaphore slots = new Semaphore(MAX_LISTENERS);
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("events"));
+            Executors.newSingleThreadScheduledExecutor(Threads.newDaemonFactory("events"));
     private long ticks;
     private String lastLeadership = "";
 
@@ -65,7 +65,8 @@ public final class EventRoutes implements AutoCloseable {
     public EventRoutes(RouteContext services, SalesGateway api) {
         this.services = services;
         this.api = api;
-        thread.scheduleWithFixedDelay(Threads.guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(
+                Threads.withFailureReporting(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     public CompletionStage<?> listen(Exchange exchange) {

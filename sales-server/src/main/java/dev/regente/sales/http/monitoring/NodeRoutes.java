@@ -185,7 +185,7 @@ public final class NodeRoutes {
     }
 
     private static boolean isObserver(ClusterStatus status) {
-        return status.node(status.self())
+        return status.findNode(status.self())
                 .filter(node -> node.role().equals("observer"))
                 .isPresent();
     }

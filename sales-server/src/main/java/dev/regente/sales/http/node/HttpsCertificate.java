@@ -31,7 +31,7 @@ public final class HttpsCertificate implements AutoCloseable {
     private final SslContextFactory.Server factory = new SslContextFactory.Server();
     private final List<Consumer<SSLContext>> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("certificate"));
+            Executors.newSingleThreadScheduledExecutor(Threads.newDaemonFactory("certificate"));
     private volatile ServerTls current;
     private List<Object> lastState;
     private List<Object> rejectedState = List.of();
@@ -51,7 +51,10 @@ public final class HttpsCertificate implements AutoCloseable {
         factory.setSslContext(current.context());
         factory.setIncludeProtocols("TLSv1.3", "TLSv1.2");
         thread.scheduleWithFixedDelay(
-                Threads.guarded(this::refresh), CHECK_PERIOD_MILLIS, CHECK_PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+                Threads.withFailureReporting(this::refresh),
+                CHECK_PERIOD_MILLIS,
+                CHECK_PERIOD_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     public SslContextFactory.Server factory() {

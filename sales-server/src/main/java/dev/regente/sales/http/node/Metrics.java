@@ -141,7 +141,7 @@ public final class Metrics {
     }
 
     private static long findOwnIndex(ClusterStatus status) {
-        return status.node(status.self())
+        return status.findNode(status.self())
                 .map(node -> node.lastIndex().orElse(0))
                 .orElse(0L);
     }

@@ -74,7 +74,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
         NodeId target = text == null
                 ? status.self()
                 : NodeId.of(text.matches("[1-9][0-9]{0,3}") ? Integer.parseInt(text) : Integer.MAX_VALUE);
-        return status.node(target)
+        return status.findNode(target)
                 .orElseThrow(() -> Problem.of(404, "unknown-node", "there is no such node; see /api/cluster"));
     }
 }

@@ -136,7 +136,7 @@ public final class CoordinatorRouter {
     }
 
     private static boolean isLeadershipTransfer(Throwable failure) {
-        return Problem.unwrapCause(failure) instanceof LogException refusal && refusal.leadMoving();
+        return Problem.unwrapCause(failure) instanceof LogException refusal && refusal.isLeadershipMoving();
     }
 
     private boolean mayHold(Request request) {

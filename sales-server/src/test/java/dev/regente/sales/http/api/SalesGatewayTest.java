@@ -46,7 +46,7 @@ class SalesGatewayTest {
             gate.complete(null);
             Throwable failure = catchThrowable(answer::join).getCause();
             assertThat(failure).isInstanceOf(LogException.class).hasMessage("the node is shutting down");
-            assertThat(((LogException) failure).surelyNotDone()).isFalse();
+            assertThat(((LogException) failure).isCertainlyNotDone()).isFalse();
         }
     }
 }

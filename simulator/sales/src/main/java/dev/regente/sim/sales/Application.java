@@ -21,13 +21,16 @@ abstract class Application implements Kernel<Void> {
     static final String PART = "app";
     static final String STORE = "applied";
 
-    /** The log may be compacted after this many durable entries; small, so that this often happens in a simulation. */
-    private static final int STEP = 6;
+    /**
+     * The log may be compacted each time this many entries have become durable. The number is small, so that a
+     * simulation compacts often.
+     */
+    private static final int COMPACTION_INTERVAL = 6;
 
-    /** The state up to this index is durable. */
+    /** Reports that the application's state up to this log index is durable. */
     record Durable(long index) implements Notice {}
 
-    /** The installed snapshot is now durable. */
+    /** Reports that a snapshot, which the application installed from another node, is now durable. */
     record TookOver(Position position) implements Notice {}
 
     private Position applied = Position.START;
@@ -47,22 +50,22 @@ abstract class Application implements Kernel<Void> {
         return applied;
     }
 
-    /** Returns the applied position on a disk. */
-    static Position appliedOn(List<Value> records) {
-        return position(records, "applied");
+    /** Returns the applied log position that is stored in these disk records. */
+    static Position readAppliedPosition(List<Value> records) {
+        return readPosition(records, "applied");
     }
 
-    /** Returns the position of the last snapshot installed on a disk. */
-    static Position installedOn(List<Value> records) {
-        return position(records, "installed");
+    /** Returns the position of the last installed snapshot that is stored in these disk records. */
+    static Position readInstalledPosition(List<Value> records) {
+        return readPosition(records, "installed");
     }
 
-    private static Position position(List<Value> records, String field) {
+    private static Position readPosition(List<Value> records, String field) {
         return records.isEmpty() ? Position.START : Position.of(((Value.Rec) records.get(0)).get(field));
     }
 
     /** Converts a notice of this application to a request for the replica. */
-    static Optional<ReplicaAsk> toReplica(Notice notice) {
+    static Optional<ReplicaAsk> toReplicaRequest(Notice notice) {
         if (notice instanceof Durable durable) {
             return Optional.of(new ReplicaAsk.Compact(durable.index()));
         }
@@ -93,11 +96,11 @@ abstract class Application implements Kernel<Void> {
 
     /** Writes the state, and publishes this notice once it is durable. */
     final void persist(Notice then, Host<Void> host) {
-        tickets.add(host.persist(STORE, withContent(state("state"))));
+        tickets.add(host.persist(STORE, withContent(createStateRecord("state"))));
         onDurable.add(then);
     }
 
-    private Value.Rec state(String name) {
+    private Value.Rec createStateRecord(String name) {
         return Value.rec(name).with("applied", applied.toValue()).with("installed", installed.toValue());
     }
 
@@ -108,11 +111,11 @@ abstract class Application implements Kernel<Void> {
         } else if (event instanceof Event.Durable<Void> durable) {
             publishDurable(durable.ticket(), host);
         } else if (event instanceof Event.Asked<Void> asked) {
-            asked(asked.ask(), host);
+            onRequest(asked.ask(), host);
         }
     }
 
-    abstract void asked(Ask ask, Host<Void> host);
+    abstract void onRequest(Ask ask, Host<Void> host);
 
     private void load(Value state) {
         Value.Rec rec = (Value.Rec) state;
@@ -125,7 +128,8 @@ abstract class Application implements Kernel<Void> {
         while (!tickets.isEmpty() && tickets.peek() <= ticket) {
             tickets.poll();
             Notice notice = onDurable.poll();
-            if (notice instanceof TookOver || (notice instanceof Durable state && state.index() % STEP == 0)) {
+            if (notice instanceof TookOver
+                    || (notice instanceof Durable state && state.index() % COMPACTION_INTERVAL == 0)) {
                 host.publish(notice);
             }
         }
@@ -133,7 +137,7 @@ abstract class Application implements Kernel<Void> {
 
     @Override
     public final Value save() {
-        return withContent(state("app").with("tickets", Value.seq(tickets, Value::of)));
+        return withContent(createStateRecord("app").with("tickets", Value.seq(tickets, Value::of)));
     }
 
     @Override

@@ -12,13 +12,16 @@ import java.util.List;
 /** A simulated application that ignores payloads and tracks only the applied position. */
 final class EmptyApplication extends Application {
 
-    /** Applies a committed entry. */
+    /** A request to apply the committed entry at this position. */
     record Apply(Position position) implements Ask {}
 
-    /** Installs a snapshot of another node up to this position. */
+    /** A request to install a snapshot of another node's state, which ends at this position. */
     record TakeOver(Position position) implements Ask {}
 
-    /** Routes notices between the replica and the application. A snapshot has the source's state at this moment. */
+    /**
+     * Routes notices between the replica and the application. If the replica needs a snapshot, the current state of the
+     * source node is used as that snapshot.
+     */
     static List<Program.Routed> route(Notice notice, String replica, World world) {
         if (notice instanceof ReplicaNotice.Committed committed) {
             return List.of(new Program.Routed(PART, new Apply(new Position(committed.term(), committed.index()))));
@@ -29,12 +32,12 @@ final class EmptyApplication extends Application {
                     ? List.of(new Program.Routed(PART, new TakeOver(there)))
                     : List.of();
         }
-        return toReplica(notice).map(ask -> new Program.Routed(replica, ask)).stream()
+        return toReplicaRequest(notice).map(ask -> new Program.Routed(replica, ask)).stream()
                 .toList();
     }
 
     @Override
-    void asked(Ask ask, Host<Void> host) {
+    void onRequest(Ask ask, Host<Void> host) {
         if (ask instanceof TakeOver taken) {
             if (install(taken.position())) {
                 persist(new TookOver(taken.position()), host);

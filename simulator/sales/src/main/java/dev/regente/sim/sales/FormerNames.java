@@ -1,6 +1,7 @@
 package dev.regente.sim.sales;
 
 import dev.regente.sales.domain.Sale;
+import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
 import dev.regente.sim.core.RecordReader;
@@ -13,10 +14,18 @@ import java.util.function.Function;
  */
 public final class FormerNames implements RecordReader {
     private static final Map<Class<?>, String> NAMES = Map.of(
-            Sale.Details.class, "More",
-            ReplicaMessage.LogEndRequest.class, "Mark",
-            ReplicaMessage.LogEndReply.class, "Marked",
-            ReplicaNotice.RequestRefused.class, "Refused");
+            Sale.Details.class,
+            "More",
+            ReplicaMessage.LogEndRequest.class,
+            "Mark",
+            ReplicaMessage.LogEndReply.class,
+            "Marked",
+            ReplicaNotice.RequestRefused.class,
+            "Refused",
+            ReplicaAsk.RestoredFromCopy.class,
+            "Returned",
+            ReplicaAsk.RemindRestartedPeer.class,
+            "Remind");
 
     @Override
     public Function<Object, Object[]> reader(Class<?> type) {

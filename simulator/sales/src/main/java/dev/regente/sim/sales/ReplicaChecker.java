@@ -29,8 +29,9 @@ import java.util.function.BooleanSupplier;
  *   <li>{@code NoDouble}: each proposal is committed at one index at most.
  *   <li>{@code NoLoss}: a committed entry is in the log of every serving coordinator of the same or a later term.
  *   <li>{@code NotTruncated}: no node truncates its log at or below its commit index.
- *   <li>{@code Copies}: a committed entry stays durable on a majority that promised at least the committing term.
- *   <li>{@code InOrder}: a node publishes entries without gaps.
+ *   <li>{@code Copies}: a committed entry stays durable on a majority of nodes, each of which refuses terms below the
+ *       one that committed the entry.
+ *   <li>{@code InOrder}: a node publishes the committed entries in order, and skips none.
  *   <li>{@code Linearizable}: a confirmed read sees everything that was acknowledged before it.
  * </ul>
  *
@@ -40,11 +41,14 @@ import java.util.function.BooleanSupplier;
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";
 
-    /** A committed entry, and the smallest term under which it is known to be committed. */
+    /**
+     * An entry that is known to be committed. {@code by} is the smallest term under which it was committed.
+     * Recorded violations contain the names of this record and its components, so they must not change.
+     */
     record Fact(Entry entry, long by) {}
 
     /** The content of one node's disk. */
-    static final class Disk {
+    static final class DiskContent {
         final List<Entry> log = new ArrayList<>();
         Position base = Position.START;
         final ArrayDeque<Occurrence.Written> pending = new ArrayDeque<>();
@@ -81,7 +85,7 @@ final class ReplicaChecker implements Checker {
             return Long.MAX_VALUE;
         }
 
-        boolean holds(long index, Fact fact) {
+        boolean holdsDurably(long index, Fact fact) {
             if (promised < fact.by()) {
                 return false;
             }
@@ -95,7 +99,7 @@ final class ReplicaChecker implements Checker {
     }
 
     private final BooleanSupplier votersAreFixed;
-    private final Map<NodeId, Disk> disks = new TreeMap<>();
+    private final Map<NodeId, DiskContent> disks = new TreeMap<>();
     private final TreeMap<Long, Fact> committed = new TreeMap<>();
     private final Map<Value.Bytes, Long> indexOf = new HashMap<>(); // never iterated: its order is undefined
     private final Map<Long, Long> acknowledged = new TreeMap<>();
@@ -128,7 +132,7 @@ final class ReplicaChecker implements Checker {
     @Override
     public void after(Occurrence occurrence, World world) {
         if (occurrence.kind() == Occurrence.Kind.DISK && occurrence.detail().startsWith("disk returns")) {
-            disks.computeIfAbsent(occurrence.node(), id -> new Disk()).returned = true;
+            disks.computeIfAbsent(occurrence.node(), id -> new DiskContent()).returned = true;
             readDisk(occurrence.node(), world);
         } else if (occurrence.kind() == Occurrence.Kind.CRASHED) {
             readDisk(occurrence.node(), world);
@@ -139,7 +143,7 @@ final class ReplicaChecker implements Checker {
 
     private void onReplicaEvent(Occurrence occurrence, World world) {
         NodeId node = occurrence.node();
-        Disk disk = disks.computeIfAbsent(node, id -> new Disk());
+        DiskContent disk = disks.computeIfAbsent(node, id -> new DiskContent());
         if (occurrence.event() instanceof Event.Asked<?> asked && asked.ask() instanceof ReplicaAsk.ConfirmRead read) {
             acknowledgedBefore.put(read.request(), lastAcknowledged);
         }
@@ -217,7 +221,7 @@ final class ReplicaChecker implements Checker {
         }
     }
 
-    private void onPublished(NodeId node, Disk disk, ReplicaNotice.Committed notice, World world) {
+    private void onPublished(NodeId node, DiskContent disk, ReplicaNotice.Committed notice, World world) {
         if (notice.index() != disk.published + 1) {
             world.violation("InOrder", node, "publishes " + notice.index() + " after " + disk.published);
         }
@@ -233,7 +237,7 @@ final class ReplicaChecker implements Checker {
         }
     }
 
-    private void checkLinearizable(NodeId node, ReplicaNotice.ReadConfirmed read, Disk disk, World world) {
+    private void checkLinearizable(NodeId node, ReplicaNotice.ReadConfirmed read, DiskContent disk, World world) {
         if (read.index() < acknowledgedBefore.get(read.request()) || disk.published < read.index()) {
             world.violation(
                     "Linearizable",
@@ -258,7 +262,7 @@ final class ReplicaChecker implements Checker {
     }
 
     private void readDisk(NodeId node, World world) {
-        Disk disk = disks.computeIfAbsent(node, id -> new Disk());
+        DiskContent disk = disks.computeIfAbsent(node, id -> new DiskContent());
         disk.log.clear();
         disk.base = Position.START;
         disk.pending.clear();
@@ -276,8 +280,8 @@ final class ReplicaChecker implements Checker {
     private void checkCopies(long index, Fact fact, World world) {
         int count = 0;
         for (NodeId node : world.nodes()) {
-            Disk disk = disks.get(node);
-            if (disk != null && (disk.returned || disk.holds(index, fact))) {
+            DiskContent disk = disks.get(node);
+            if (disk != null && (disk.returned || disk.holdsDurably(index, fact))) {
                 count++;
             }
         }

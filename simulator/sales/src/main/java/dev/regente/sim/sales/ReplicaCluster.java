@@ -39,8 +39,8 @@ final class ReplicaCluster implements ExploredCluster {
      *
      * @param rejoins whether a node that lost its disk votes again at once, which the real server does not allow
      * @param entries the maximum number of entries per message
-     * @param holders the nodes that get the tokens 1, 2 and so on; empty for any node. Fixing them helps to find a bug
-     *     quickly, but proves nothing
+     * @param holders the nodes that get the tokens 1, 2 and so on; empty to let any node get any token. Fixing the
+     *     holders helps to find a bug quickly, but proves nothing
      */
     ReplicaCluster(
             int size, int terms, int values, Set<ReplicaRule> removed, boolean rejoins, int entries, int... holders) {
@@ -89,17 +89,17 @@ final class ReplicaCluster implements ExploredCluster {
      * @param values the number of proposals
      * @param given the holder of each token
      */
-    private record Asked(long values, Map<Integer, Integer> given) {}
+    private record RequestsSoFar(long values, Map<Integer, Integer> given) {}
 
     @Override
     public Object application() {
-        return new Asked(0, Map.of());
+        return new RequestsSoFar(0, Map.of());
     }
 
     @Override
     public List<Asking> asks(Object application, int node, NodeState state) {
         List<Asking> all = new ArrayList<>();
-        Asked asked = (Asked) application;
+        RequestsSoFar asked = (RequestsSoFar) application;
         Value.Rec kernel = (Value.Rec) state.kernel();
         long leads = kernel.rec("coordinator").num("term");
         long promised = kernel.rec("shared").rec("journal").num("promised");
@@ -111,7 +111,7 @@ final class ReplicaCluster implements ExploredCluster {
             if (holder == null && token > promised) {
                 Map<Integer, Integer> more = new TreeMap<>(asked.given());
                 more.put(token, node);
-                all.add(new Asking(new ReplicaAsk.Lead(token), new Asked(asked.values(), more)));
+                all.add(new Asking(new ReplicaAsk.Lead(token), new RequestsSoFar(asked.values(), more)));
             } else if (holder != null && holder == node && token == promised && token != leads) {
                 // The election may give the token again to a restarted process.
                 all.add(new Asking(new ReplicaAsk.Lead(token), asked));
@@ -120,7 +120,7 @@ final class ReplicaCluster implements ExploredCluster {
         long next = asked.values() + 1;
         if (next <= values && kernel.rec("coordinator").text("phase").equals("SERVING")) {
             Value.Bytes payload = Value.of(("v" + next).getBytes(StandardCharsets.UTF_8));
-            all.add(new Asking(new ReplicaAsk.Propose(next, payload), new Asked(next, asked.given())));
+            all.add(new Asking(new ReplicaAsk.Propose(next, payload), new RequestsSoFar(next, asked.given())));
         }
         return all;
     }

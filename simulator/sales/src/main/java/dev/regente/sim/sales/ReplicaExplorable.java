@@ -55,7 +55,7 @@ public final class ReplicaExplorable implements Explorable {
                 removed.add(ReplicaRule.valueOf(rule.toUpperCase(Locale.ROOT).replace('-', '_')));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "the replica has no rule " + rule + "; its rules are " + EnumSet.allOf(ReplicaRule.class), e);
+                        "the replica has no rule '" + rule + "'; its rules are " + EnumSet.allOf(ReplicaRule.class), e);
             }
         }
         ReplicaCluster cluster = new ReplicaCluster(

@@ -23,43 +23,44 @@ import java.util.function.Consumer;
  */
 final class ReplicaStateChecks implements StateChecks {
     /** The committed entries by index, each with the smallest term under which it is known to be committed. */
-    private record Memory(Map<Long, Fact> committed) {}
+    private record CommitHistory(Map<Long, Fact> committed) {}
 
     /**
      * The facts about one node that the checks of a state need.
      *
-     * @param serves the node's term if it serves, else 0
-     * @param excused whether the node's disk was lost or restored from a copy. Such a node need not have committed
-     *     entries, like the learner in the TLA+ model
+     * @param serves the node's term if it serves as the coordinator, and otherwise 0
+     * @param excused whether the node's disk was lost or restored from a copy. Such a node is not required to hold the
+     *     committed entries, like the learner in the TLA+ model
      */
-    private record Node(long serves, List<Entry> log, ReplicaChecker.Disk disk, boolean excused) {}
+    private record NodeSummary(long serves, List<Entry> log, ReplicaChecker.DiskContent disk, boolean excused) {}
 
     @Override
     public Object begin() {
-        return new Memory(Map.of());
+        return new CommitHistory(Map.of());
     }
 
+    /** Returns whether a step commits or publishes an entry, and so may change the history of committed entries. */
     @Override
     public boolean concerns(Step step) {
-        return commit(step.after()) > commit(step.before())
+        return readCommitIndex(step.after()) > readCommitIndex(step.before())
                 || step.notices().stream().anyMatch(ReplicaNotice.Committed.class::isInstance);
     }
 
-    private static Value.Rec shared(NodeState node) {
+    private static Value.Rec readSharedState(NodeState node) {
         return ((Value.Rec) node.kernel()).rec("shared");
     }
 
-    private static long commit(NodeState node) {
-        return node.kernel() == null ? 0 : shared(node).num("commit");
+    private static long readCommitIndex(NodeState node) {
+        return node.kernel() == null ? 0 : readSharedState(node).num("commit");
     }
 
-    private static List<Entry> log(NodeState node) {
-        return shared(node).rec("journal").seq("entries").stream()
+    private static List<Entry> readLog(NodeState node) {
+        return readSharedState(node).rec("journal").seq("entries").stream()
                 .map(Entry::of)
                 .toList();
     }
 
-    private static long term(NodeState node) {
+    private static long readTerm(NodeState node) {
         Value.Rec kernel = (Value.Rec) node.kernel();
         long leads = kernel.rec("coordinator").num("term");
         return leads > 0 ? leads : kernel.rec("voter").num("obeyedTerm");
@@ -68,8 +69,9 @@ final class ReplicaStateChecks implements StateChecks {
     /** Checks that a node truncates nothing that it published, and publishes entries one by one. */
     @Override
     public BrokenProperty check(Step step) {
-        long published =
-                step.before().kernel() == null ? 0 : shared(step.before()).num("published");
+        long published = step.before().kernel() == null
+                ? 0
+                : readSharedState(step.before()).num("published");
         for (NodeState.Write written : step.written()) {
             Value.Rec rec = (Value.Rec) written.record();
             if (rec.name().equals("truncate") && rec.num("from") <= published) {
@@ -88,13 +90,17 @@ final class ReplicaStateChecks implements StateChecks {
         return null;
     }
 
+    /**
+     * Returns the history of committed entries after a step, and reports violations of {@code Agreement} and
+     * {@code NoDouble}.
+     */
     @Override
     public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
-        Map<Long, Fact> committed = new TreeMap<>(((Memory) memory).committed());
+        Map<Long, Fact> committed = new TreeMap<>(((CommitHistory) memory).committed());
         if (step.after().kernel() != null) {
-            List<Entry> log = log(step.after());
-            for (long index = commit(step.before()) + 1; index <= commit(step.after()); index++) {
-                onCommitted(index, new Fact(log.get((int) index - 1), term(step.after())), committed, broken);
+            List<Entry> log = readLog(step.after());
+            for (long index = readCommitIndex(step.before()) + 1; index <= readCommitIndex(step.after()); index++) {
+                onCommitted(index, new Fact(log.get((int) index - 1), readTerm(step.after())), committed, broken);
             }
         }
         for (Notice notice : step.notices()) {
@@ -108,7 +114,7 @@ final class ReplicaStateChecks implements StateChecks {
                 }
             }
         }
-        return new Memory(committed);
+        return new CommitHistory(committed);
     }
 
     private static void onCommitted(long index, Fact fact, Map<Long, Fact> committed, Consumer<BrokenProperty> broken) {
@@ -130,31 +136,38 @@ final class ReplicaStateChecks implements StateChecks {
         }
     }
 
+    /** Extracts from a node's state what is needed to check the properties of the whole cluster. */
     @Override
     public Object fact(NodeState node, Kernel<?> kernel) {
-        ReplicaChecker.Disk disk = new ReplicaChecker.Disk();
+        ReplicaChecker.DiskContent disk = new ReplicaChecker.DiskContent();
         node.durable(ReplicaLog.STORE).forEach(record -> disk.apply((Value.Rec) record));
         boolean serves = kernel instanceof ReplicaKernel replica && replica.serves();
-        return new Node(
-                serves ? term(node) : 0, serves ? log(node) : List.of(), disk, node.wipes() + node.copies() > 0);
+        return new NodeSummary(
+                serves ? readTerm(node) : 0,
+                serves ? readLog(node) : List.of(),
+                disk,
+                node.wipes() + node.copies() > 0);
     }
 
-    /** Checks NoLoss and Copies. */
+    /**
+     * Checks that every serving coordinator has all committed entries ({@code NoLoss}), and that a majority stores each
+     * of them ({@code Copies}).
+     */
     @Override
     public List<BrokenProperty> judge(Object memory, List<Object> facts) {
-        for (Map.Entry<Long, Fact> each : ((Memory) memory).committed().entrySet()) {
+        for (Map.Entry<Long, Fact> each : ((CommitHistory) memory).committed().entrySet()) {
             int index = (int) (long) each.getKey();
             Fact fact = each.getValue();
             int copies = 0;
             for (Object of : facts) {
-                Node node = (Node) of;
+                NodeSummary node = (NodeSummary) of;
                 boolean has =
                         node.log().size() >= index && node.log().get(index - 1).equals(fact.entry());
                 if (node.serves() >= fact.by() && !has) {
                     return List.of(new BrokenProperty(
                             "NoLoss", "a node serves term " + node.serves() + " without entry " + index + ", " + fact));
                 }
-                copies += node.excused() || node.disk().holds(index, fact) ? 1 : 0;
+                copies += node.excused() || node.disk().holdsDurably(index, fact) ? 1 : 0;
             }
             if (2 * copies <= facts.size()) {
                 return List.of(new BrokenProperty(

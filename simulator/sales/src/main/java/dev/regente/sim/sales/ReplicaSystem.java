@@ -7,8 +7,8 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.Set;
 
 /**
- * The simulator's system {@code replicas}, which runs an {@link AbstractElection}. The scenario's workload names the
- * {@link Storm}.
+ * The simulator's system {@code replicas}, which tests the replicated log alone with a {@link WorstCaseElectionRun}.
+ * The scenario's {@code workload.app} names the mix of requests and faults, which is a {@link RandomWorkload}.
  */
 public final class ReplicaSystem implements SystemUnderTest {
     @Override
@@ -23,15 +23,15 @@ public final class ReplicaSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        Storm storm = Storm.ALL.get(scenario.workload().app());
-        if (storm == null) {
-            throw new ScenarioException("workload.app must be one of " + Storm.ALL.keySet() + ", not "
+        RandomWorkload mix = RandomWorkload.ALL.get(scenario.workload().app());
+        if (mix == null) {
+            throw new ScenarioException("workload.app must be one of " + RandomWorkload.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
-        return new AbstractElection(
+        return new WorstCaseElectionRun(
                 scenario.cluster().ids().size(),
                 Set.of(),
-                storm,
+                mix,
                 scenario.cluster().fixedResend());
     }
 }

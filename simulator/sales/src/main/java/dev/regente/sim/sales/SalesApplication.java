@@ -9,33 +9,36 @@ import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
 
 /**
- * A simulated application with the real business rules. It applies committed commands to a {@link SalesBook}, and
+ * A simulated application with the real business rules. It applies committed commands to a {@link SimulatedSales}, and
  * answers reads.
  */
 final class SalesApplication extends Application {
 
-    /** Applies a committed entry; {@code request} as in {@link ReplicaNotice.Committed}. */
+    /**
+     * A request to apply a committed entry. {@code request} is the number of the proposal if a client on this node
+     * waits for its result, and otherwise 0.
+     */
     record Apply(Position position, Value.Bytes payload, long request) implements Ask {}
 
-    /** Installs a snapshot of another node up to this position. */
+    /** A request to install a snapshot of another node's sales, which ends at this position. */
     record TakeOver(Position position, Value book) implements Ask {}
 
-    /** Reads the current state of a sale, or the total if the id is empty. */
+    /** A request to read the current state of a sale, or the total of all sales if the id is empty. */
     record Look(long request, String sale) implements Ask {}
 
-    /** The decision about a request. */
+    /** Reports the result of applying the command that a client proposed. */
     record Decided(long request, Decision decision) implements Notice {}
 
-    /** The answer to {@link Look}. */
-    record Shown(long request, SalesBook.View view) implements Notice {}
+    /** Reports the result of a read that was requested with {@link Look}. */
+    record Shown(long request, SimulatedSales.View view) implements Notice {}
 
-    private final SalesBook book;
+    private final SimulatedSales book;
 
-    SalesApplication(SalesBook book) {
+    SalesApplication(SimulatedSales book) {
         this.book = book;
     }
 
-    Value book() {
+    Value saveSales() {
         return book.toValue();
     }
 
@@ -50,7 +53,7 @@ final class SalesApplication extends Application {
     }
 
     @Override
-    void asked(Ask ask, Host<Void> host) {
+    void onRequest(Ask ask, Host<Void> host) {
         if (ask instanceof Look look) {
             host.publish(new Shown(look.request(), book.read(look.sale())));
         } else if (ask instanceof TakeOver taken) {
@@ -59,11 +62,11 @@ final class SalesApplication extends Application {
                 persist(new TookOver(taken.position()), host);
             }
         } else if (advance(((Apply) ask).position())) {
-            decide((Apply) ask, host);
+            applyEntry((Apply) ask, host);
         }
     }
 
-    private void decide(Apply next, Host<Void> host) {
+    private void applyEntry(Apply next, Host<Void> host) {
         long index = next.position().index();
         if (next.payload().length() > 0) {
             Decision decision = book.apply(index, CommandCodec.decode(next.payload()));

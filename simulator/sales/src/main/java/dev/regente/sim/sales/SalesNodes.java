@@ -22,26 +22,26 @@ import java.util.Set;
  * Simulates complete sales nodes under client load, and checks the guarantees of the replica, the application and the
  * election.
  */
-final class SalesNodes extends NodesRun {
+final class SalesNodes extends SalesClusterRun {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
 
-    /** Faults end this long before the end of the run. */
-    static final long CALM_NANOS = 20 * SECOND;
+    /** The length of the fault-free phase at the end of the run. */
+    static final long FAULT_FREE_NANOS = 20 * SECOND;
 
     /** How soon after the last fault the nodes must agree on a leader and commit a proposal. */
     static final long AGREED_NANOS = 12 * SECOND;
 
     /**
-     * Entries committed this long before the end of the run must be applied on every node by the end. A leadership
-     * transfer may commit later ones.
+     * Entries that were committed at least this time before the end of the run must be applied on every node by the
+     * end. Later entries are exempt, because a leadership transfer may still commit some.
      */
     static final long SETTLING_NANOS = SECOND;
 
     private final ReplicaChecker checker;
     private Choices.Stream draw;
     private long requests;
-    private final List<Long> calmRequests = new ArrayList<>();
+    private final List<Long> faultFreeRequests = new ArrayList<>();
     private long settled;
 
     /** Creates a run whose replicas have the given safety rules switched off. */
@@ -51,18 +51,18 @@ final class SalesNodes extends NodesRun {
     }
 
     @Override
-    Application application() {
+    Application createApplication() {
         return new EmptyApplication();
     }
 
     @Override
-    List<Routed> routeApplication(Notice notice) {
+    List<Routed> routeApplicationNotice(Notice notice) {
         return EmptyApplication.route(notice, REPLICA, world);
     }
 
     @Override
     public List<Checker> checkers() {
-        return List.of(checker, new ElectionChecks(false), new AtEnd());
+        return List.of(checker, new ElectionChecks(false), new ConvergenceChecker());
     }
 
     @Override
@@ -70,12 +70,12 @@ final class SalesNodes extends NodesRun {
         world = simulation;
         draw = simulation.choices().stream("workload/clients");
         simulation.at(0, this::sendClientRequest);
-        simulation.at(scenario.untilNanos() - CALM_NANOS, this::checkProgress);
+        simulation.at(scenario.untilNanos() - FAULT_FREE_NANOS, this::checkProgress);
         simulation.at(scenario.untilNanos() - SETTLING_NANOS, at -> settled = checker.lastCommitted());
     }
 
     private void sendClientRequest(Simulation sim) {
-        if (sim.now() < scenario.untilNanos() - CALM_NANOS) {
+        if (sim.now() < scenario.untilNanos() - FAULT_FREE_NANOS) {
             NodeId node = chooseNode(sim, draw);
             int kind = draw.choose(32);
             if (kind >= 30) {
@@ -103,25 +103,25 @@ final class SalesNodes extends NodesRun {
      */
     private void checkProgress(Simulation sim) {
         NodeId agreed = ElectionChecks.agreedLeader(sim, operator.voters(sim));
-        if (agreed != null && serving(sim).contains(agreed)) {
+        if (agreed != null && findServingNodes(sim).contains(agreed)) {
             propose(sim, agreed);
-            calmRequests.add(requests);
+            faultFreeRequests.add(requests);
         }
-        boolean taken = calmRequests.stream().anyMatch(checker.acknowledged()::containsKey);
+        boolean taken = faultFreeRequests.stream().anyMatch(checker.acknowledged()::containsKey);
         if (taken) {
             return;
         }
-        if (sim.now() >= scenario.untilNanos() - CALM_NANOS + AGREED_NANOS) {
+        if (sim.now() >= scenario.untilNanos() - FAULT_FREE_NANOS + AGREED_NANOS) {
             sim.violation(
                     "Agreed",
                     agreed,
-                    "elections name " + agreed + ", " + serving(sim) + " serve, none of " + calmRequests.size()
-                            + " proposals is acknowledged");
+                    "elections name " + agreed + ", " + findServingNodes(sim) + " serve, none of "
+                            + faultFreeRequests.size() + " proposals is acknowledged");
         }
         sim.at(sim.now() + SECOND / 5, this::checkProgress);
     }
 
-    private final class AtEnd implements Checker {
+    private final class ConvergenceChecker implements Checker {
         @Override
         public void after(Occurrence occurrence, World seen) {}
 

@@ -16,7 +16,7 @@ import java.util.Set;
  * Simulates the sales service as a black box: complete nodes with the real business rules, and {@link ServiceClients}.
  * Only the clients' history is checked. {@link SalesNodes} checks the nodes' internal state instead.
  */
-class SalesService extends NodesRun {
+class SalesService extends SalesClusterRun {
     private final ServiceClients clients;
 
     SalesService(Scenario scenario, Set<ReplicaRule> removed) {
@@ -28,40 +28,43 @@ class SalesService extends NodesRun {
         return clients;
     }
 
-    SalesBook book() {
-        return new SalesBook();
+    SimulatedSales createSales() {
+        return new SimulatedSales();
     }
 
     /**
-     * Returns whether a node answers reads without asking a majority first. Only deliberately broken services in tests
-     * do.
+     * Returns whether a node answers reads without asking a majority first. Only the deliberately broken services of
+     * tests return true.
      */
     boolean readsLocally(NodeId node) {
         return false;
     }
 
     @Override
-    final Application application() {
-        return new SalesApplication(book());
+    final Application createApplication() {
+        return new SalesApplication(createSales());
     }
 
     @Override
-    List<Routed> routeApplication(Notice notice) {
+    List<Routed> routeApplicationNotice(Notice notice) {
         if (notice instanceof ReplicaNotice.Committed committed) {
-            return toApplication(new SalesApplication.Apply(
+            return routeToApplication(new SalesApplication.Apply(
                     new Position(committed.term(), committed.index()), committed.payload(), committed.ownRequest()));
         } else if (notice instanceof ReplicaNotice.ReadConfirmed read) {
-            return toApplication(new SalesApplication.Look(read.request(), clients.saleOf(read.request())));
+            return routeToApplication(
+                    new SalesApplication.Look(read.request(), clients.findSaleReadBy(read.request())));
         } else if (notice instanceof ReplicaNotice.SnapshotNeeded needed && world.isUp(needed.from())) {
             SalesApplication there = world.kernel(needed.from(), Application.PART, SalesApplication.class);
             return there.position().index() >= needed.base().index()
-                    ? toApplication(new SalesApplication.TakeOver(there.position(), there.book()))
+                    ? routeToApplication(new SalesApplication.TakeOver(there.position(), there.saveSales()))
                     : List.of();
         }
-        return Application.toReplica(notice).map(NodesRun::toReplica).orElse(List.of());
+        return Application.toReplicaRequest(notice)
+                .map(SalesClusterRun::routeToReplica)
+                .orElse(List.of());
     }
 
-    private static List<Routed> toApplication(Ask ask) {
+    private static List<Routed> routeToApplication(Ask ask) {
         return List.of(new Routed(Application.PART, ask));
     }
 

@@ -28,9 +28,9 @@ import java.util.function.Predicate;
 
 /**
  * Simulated clients of the sales service, and the linearizability check of their history. The clients record, void and
- * read a few shared sales, so that their requests conflict, and read the total. Each has one request in flight.
- * Messages are delayed, and responses may be lost; a client that does not know an outcome retries with the same id.
- * After the faults have ended, an auditor client reads every sale again.
+ * read a few shared sales, so that their requests conflict. They also read the total of all sales. Each client has one
+ * request in flight. Messages are delayed, and responses may be lost; a client that does not know an outcome retries
+ * with the same id. After the faults have ended, an auditor client reads every sale again.
  */
 final class ServiceClients implements Checker {
     private static final long MICRO = 1_000;
@@ -38,8 +38,10 @@ final class ServiceClients implements Checker {
     private static final long SECOND = 1_000 * MILLI;
     private static final int CLIENTS = 4;
     private static final long TIMEOUT = SECOND;
-    /** The auditor begins this long before the end, well after an agreed leader must serve. */
-    private static final long AUDIT_BEFORE_END = SalesNodes.CALM_NANOS - SalesNodes.AGREED_NANOS;
+    /**
+     * The time from the start of the audit to the end of the run. By then the nodes must long have agreed on a leader.
+     */
+    private static final long AUDIT_BEFORE_END = SalesNodes.FAULT_FREE_NANOS - SalesNodes.AGREED_NANOS;
 
     private final long untilNanos;
     private final Predicate<NodeId> readsLocally;
@@ -65,7 +67,7 @@ final class ServiceClients implements Checker {
 
     /** A request that a client wants to make. */
     private record Operation(Request request, String sale, long cents) {
-        boolean reads() {
+        boolean isRead() {
             return request == Request.LOOK || request == Request.TOTAL;
         }
     }
@@ -83,12 +85,12 @@ final class ServiceClients implements Checker {
         return history;
     }
 
-    /** Returns the result of the check at the end; null before. */
+    /** Returns the result of the check at the end of the run, or null if the run has not ended. */
     SalesHistory.Judgement judgement() {
         return judgement;
     }
 
-    int answers() {
+    int answerCount() {
         return answers;
     }
 
@@ -97,28 +99,28 @@ final class ServiceClients implements Checker {
         draw = simulation.choices().stream("workload/clients");
         for (int i = 1; i <= CLIENTS; i++) {
             Client client = new Client("client " + i);
-            sim.at(draw.between(0, 100) * MILLI, s -> nextRequest(client));
+            sim.at(draw.between(0, 100) * MILLI, s -> sendNextRequest(client));
         }
-        sim.at(untilNanos - AUDIT_BEFORE_END, s -> audit());
+        sim.at(untilNanos - AUDIT_BEFORE_END, s -> startAudit());
     }
 
     /** Returns the sale that this request reads; empty for the total. */
-    String saleOf(long request) {
+    String findSaleReadBy(long request) {
         Attempt attempt = waiting.get(request);
         return attempt == null ? "" : attempt.operation().sale();
     }
 
     // ---- choosing requests
 
-    private void nextRequest(Client client) {
-        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodes.CALM_NANOS) {
+    private void sendNextRequest(Client client) {
+        if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodes.FAULT_FREE_NANOS) {
             return;
         }
-        attempt(client, client.planned.isEmpty() ? drawOperation() : client.planned.poll());
+        sendAttempt(client, client.planned.isEmpty() ? drawOperation() : client.planned.poll());
     }
 
     private Operation drawOperation() {
-        // The clients share a few sales at a time, and other ones later.
+        // In each second all clients use the same three sales, and in the next second they move on to three others.
         String sale = "sale-" + sim.now() / SECOND + "-" + draw.choose(3);
         long cents = 1L + (sale.hashCode() & 0xffff) + (draw.choose(8) == 7 ? 1 : 0);
         return switch (draw.choose(10)) {
@@ -129,23 +131,23 @@ final class ServiceClients implements Checker {
         };
     }
 
-    private void audit() {
+    private void startAudit() {
         Client auditor = new Client("auditor");
         known.forEach(sale -> auditor.planned.add(new Operation(Request.LOOK, sale, 0)));
         auditor.planned.add(new Operation(Request.TOTAL, "", 0));
-        nextRequest(auditor);
+        sendNextRequest(auditor);
     }
 
     // ---- sending requests
 
-    private void attempt(Client client, Operation operation) {
+    private void sendAttempt(Client client, Operation operation) {
         long request = ++requests;
         waiting.put(request, new Attempt(client, operation, sim.now()));
         if (operation.request() == Request.RECORD) {
             known.add(operation.sale());
         }
-        NodeId node = NodesRun.chooseNode(sim, draw);
-        sim.at(sim.now() + drawLatency(), s -> arrive(request, operation, node));
+        NodeId node = SalesClusterRun.chooseNode(sim, draw);
+        sim.at(sim.now() + drawLatency(), s -> onRequestArrived(request, operation, node));
         sim.at(sim.now() + TIMEOUT, s -> onUnknownOutcome(request));
     }
 
@@ -153,22 +155,22 @@ final class ServiceClients implements Checker {
         return draw.between(100, 3_000) * MICRO;
     }
 
-    private void arrive(long request, Operation operation, NodeId node) {
-        boolean taken = (operation.reads() && readsLocally.test(node))
+    private void onRequestArrived(long request, Operation operation, NodeId node) {
+        boolean taken = (operation.isRead() && readsLocally.test(node))
                 ? sim.ask(node, SalesApplication.PART, new SalesApplication.Look(request, operation.sale()))
-                : sim.ask(node, NodesRun.REPLICA, toAsk(request, operation));
+                : sim.ask(node, SalesClusterRun.REPLICA, toReplicaRequest(request, operation));
         if (!taken) {
             sim.at(sim.now() + drawLatency(), s -> onNotDone(request));
         }
     }
 
-    private static Ask toAsk(long request, Operation operation) {
-        if (operation.reads()) {
+    private static Ask toReplicaRequest(long request, Operation operation) {
+        if (operation.isRead()) {
             return new ReplicaAsk.ConfirmRead(request);
         }
         Command command = operation.request() == Request.RECORD
-                ? SalesBook.record(operation.sale(), operation.cents())
-                : SalesBook.voidSale(operation.sale());
+                ? SimulatedSales.createRecordCommand(operation.sale(), operation.cents())
+                : SimulatedSales.createVoidCommand(operation.sale());
         return new ReplicaAsk.Propose(request, CommandCodec.encode(command));
     }
 
@@ -195,7 +197,7 @@ final class ServiceClients implements Checker {
      * finish.
      */
     private void deliver(Runnable answer) {
-        if (sim.now() >= untilNanos - SalesNodes.CALM_NANOS || draw.choose(16) != 15) {
+        if (sim.now() >= untilNanos - SalesNodes.FAULT_FREE_NANOS || draw.choose(16) != 15) {
             sim.at(sim.now() + drawLatency(), s -> answer.run());
         }
     }
@@ -203,7 +205,8 @@ final class ServiceClients implements Checker {
     private void onAnswer(long request, Decision decision) {
         Attempt attempt = waiting.remove(request);
         if (attempt == null) {
-            return; // too late: the client no longer waits
+            // The response came too late, and the client no longer waits for it.
+            return;
         }
         if (decision instanceof Decision.SaleRecorded recorded) {
             addToHistory(attempt, recorded.repeat() ? Answer.REPEAT : Answer.DONE);
@@ -215,13 +218,15 @@ final class ServiceClients implements Checker {
                     switch (declined.reason()) {
                         case OTHER_CONTENT -> Answer.OTHER_CONTENT;
                         case UNKNOWN_SALE -> Answer.ABSENT;
-                        default -> throw new IllegalStateException(attempt + ": " + declined);
+                        default ->
+                            throw new IllegalStateException(
+                                    "The request " + attempt + " was declined for an unexpected reason: " + declined);
                     });
         }
         scheduleNextRequest(attempt.client());
     }
 
-    private void onAnswer(long request, SalesBook.View view) {
+    private void onAnswer(long request, SimulatedSales.View view) {
         Attempt attempt = waiting.remove(request);
         if (attempt == null) {
             return;
@@ -270,7 +275,7 @@ final class ServiceClients implements Checker {
         if (attempt == null) {
             return;
         }
-        if (!attempt.operation().reads()) {
+        if (!attempt.operation().isRead()) {
             addToHistory(attempt, Answer.NONE);
         }
         if (draw.choose(8) == 7 && attempt.client().planned.isEmpty()) {
@@ -281,14 +286,16 @@ final class ServiceClients implements Checker {
     }
 
     private void retry(Attempt attempt) {
-        sim.at(sim.now() + draw.between(5, 50) * MILLI, s -> attempt(attempt.client(), attempt.operation()));
+        sim.at(sim.now() + draw.between(5, 50) * MILLI, s -> sendAttempt(attempt.client(), attempt.operation()));
     }
 
     private void scheduleNextRequest(Client client) {
         if (client.name.equals("auditor") && client.planned.isEmpty()) {
             audited = true;
         } else {
-            sim.at(sim.now() + draw.between(1, client.planned.isEmpty() ? 150 : 5) * MILLI, s -> nextRequest(client));
+            sim.at(
+                    sim.now() + draw.between(1, client.planned.isEmpty() ? 150 : 5) * MILLI,
+                    s -> sendNextRequest(client));
         }
     }
 

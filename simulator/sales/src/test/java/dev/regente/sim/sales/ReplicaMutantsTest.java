@@ -54,8 +54,8 @@ class ReplicaMutantsTest {
     }
 
     /**
-     * {@link #coordinatorRemindsFollowerWhoseDiskReturned} and {@link ChangingMembersTest} test the other rules: a storm is not enough, and
-     * has the same members all the time.
+     * {@link #coordinatorRemindsFollowerWhoseDiskReturned} and {@link ChangingMembersTest} test the other rules: a
+     * storm is not enough, and has the same members all the time.
      */
     @ParameterizedTest
     @EnumSource(
@@ -65,7 +65,7 @@ class ReplicaMutantsTest {
         long seed = 0;
         List<Violation> violations = List.of();
         while (violations.isEmpty() && seed < SEEDS) {
-            violations = violations(EnumSet.of(rule), Storm.ALL.get(storm(rule)), ++seed);
+            violations = violations(EnumSet.of(rule), RandomWorkload.ALL.get(storm(rule)), ++seed);
         }
         assertThat(violations)
                 .as("%s with %s seeds of %s", rule, SEEDS, storm(rule))
@@ -74,8 +74,8 @@ class ReplicaMutantsTest {
     }
 
     /**
-     * Nodes 1 and 3 commit a value that node 2 lacks. The disk of node 1 returns from a copy without it, and nothing shows
-     * this: only node 3 can know. Then node 3 is cut off, and the others get a coordinator.
+     * Nodes 1 and 3 commit a value that node 2 lacks. The disk of node 1 returns from a copy without it, and nothing
+     * shows this: only node 3 can know. Then node 3 is cut off, and the others get a coordinator.
      */
     @Test
     void coordinatorRemindsFollowerWhoseDiskReturned() {
@@ -86,10 +86,10 @@ class ReplicaMutantsTest {
     }
 
     private static List<Violation> runWithHiddenReturn(Set<ReplicaRule> removed) {
-        AbstractElection election = new AbstractElection(NODES, removed, Storm.MIXED);
+        WorstCaseElectionRun election = new WorstCaseElectionRun(NODES, removed, RandomWorkload.MIXED);
         Simulation run = new Simulation(Conditions.calm(NODES), election, Choices.unrecorded(1));
-        election.runIn(run);
-        run.watch(election.checker());
+        election.attachTo(run);
+        run.watch(election.safetyChecker());
         run.keepDiskHistory();
         List<NodeId> nodes = run.nodes();
         List<List<NodeId>> withoutSecond = List.of(List.of(nodes.get(1)), List.of(nodes.get(0), nodes.get(2)));
@@ -121,22 +121,22 @@ class ReplicaMutantsTest {
 
     @Test
     void stormsBreakNothingWithAllRules() {
-        for (String storm : Storm.ALL.keySet()) {
+        for (String storm : RandomWorkload.ALL.keySet()) {
             for (long seed = 1; seed <= Math.max(12, Runs.longRuns()); seed++) {
-                assertThat(violations(Set.of(), Storm.ALL.get(storm), seed))
+                assertThat(violations(Set.of(), RandomWorkload.ALL.get(storm), seed))
                         .as("%s with seed %s", storm, seed)
                         .isEmpty();
             }
         }
     }
 
-    private static List<Violation> violations(Set<ReplicaRule> removed, Storm storm, long seed) {
-        AbstractElection election = new AbstractElection(NODES, removed, storm);
+    private static List<Violation> violations(Set<ReplicaRule> removed, RandomWorkload storm, long seed) {
+        WorstCaseElectionRun election = new WorstCaseElectionRun(NODES, removed, storm);
         Simulation simulation =
                 new Simulation(Conditions.calm(NODES).with(storm.network()), election, Choices.unrecorded(seed));
-        simulation.watch(election.checker());
+        simulation.watch(election.safetyChecker());
         election.workload(simulation);
-        simulation.run(election.stormNanos());
+        simulation.run(election.faultPhaseEndNanos());
         return simulation.violations();
     }
 }

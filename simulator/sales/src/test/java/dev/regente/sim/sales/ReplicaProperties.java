@@ -16,7 +16,8 @@ import net.jqwik.api.ShrinkingMode;
 
 /**
  * Checks replicas under an election that guarantees only one holder per token. The properties of {@link ReplicaChecker}
- * always hold, and within {@link AbstractElection#CALM_NANOS} after the faults a proposal is applied on every node.
+ * always hold, and within {@link WorstCaseElectionRun#FAULT_FREE_NANOS} after the faults a proposal is applied on every
+ * node.
  */
 class ReplicaProperties {
     @Property(tries = 20, shrinking = ShrinkingMode.OFF)
@@ -49,7 +50,7 @@ class ReplicaProperties {
 
     @Provide
     Arbitrary<String> storms() {
-        return Arbitraries.of(Storm.ALL.keySet());
+        return Arbitraries.of(RandomWorkload.ALL.keySet());
     }
 
     @Provide

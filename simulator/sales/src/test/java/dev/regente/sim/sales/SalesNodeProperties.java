@@ -40,6 +40,6 @@ class SalesNodeProperties {
         Duration busy = Duration.ofSeconds(10);
         return SalesScenarios.generated("sales-nodes")
                 .lasting(busy)
-                .set("until=" + (busy.toNanos() + SalesNodes.CALM_NANOS) + "ns");
+                .set("until=" + (busy.toNanos() + SalesNodes.FAULT_FREE_NANOS) + "ns");
     }
 }

@@ -43,9 +43,9 @@ final class SalesScenarios {
     static Scenario replicas(String storm, int nodes, long seed) {
         return Scenario.of("replicas in " + storm, "replicas")
                 .with(Scenario.Cluster.DEFAULT.withNodes(nodes))
-                .with(Storm.ALL.get(storm).network(), Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL)
+                .with(RandomWorkload.ALL.get(storm).network(), Conditions.Clocks.PERFECT, Conditions.Storage.NORMAL)
                 .with(new Scenario.Workload(storm, 1, 1, true))
-                .until(new AbstractElection(nodes, Set.of(), Storm.ALL.get(storm)).untilNanos())
+                .until(new WorstCaseElectionRun(nodes, Set.of(), RandomWorkload.ALL.get(storm)).untilNanos())
                 .withSeed(seed);
     }
 
@@ -59,7 +59,9 @@ final class SalesScenarios {
         return swarm("sales-nodes", nodes, seed, choices);
     }
 
-    /** The same; three times the disk of node 1 returns from an older copy. With more nodes, no disk might have a sale. */
+    /**
+     * The same; three times the disk of node 1 returns from an older copy. With more nodes, no disk might have a sale.
+     */
     static Scenario nodesWithReturns(int nodes, long seed) {
         Scenario drawn = nodes(nodes, seed, Choices.seeded(seed));
         Choices.Stream draw = Choices.seeded(seed).stream("returns");
@@ -96,8 +98,8 @@ final class SalesScenarios {
     }
 
     /**
-     * Draws no start under a wrong id: a real server reads its own record before it sends anything, and stops; here its parts start
-     * one after the other.
+     * Draws no start under a wrong id: a real server reads its own record before it sends anything, and stops; here its
+     * parts start one after the other.
      */
     private static Scenario swarm(String system, int nodes, long seed, Choices choices) {
         Scenario drawn = drawn(system, nodes, seed, choices, FAULTS.withSwarm());
@@ -123,6 +125,6 @@ final class SalesScenarios {
                 .with(network, new Conditions.Clocks(100_000, 1_000_000_000), Conditions.Storage.NORMAL)
                 .withSeed(seed);
         return calm.withFaults(FaultSchedules.draw(calm.cluster().ids(), limits, choices))
-                .until(FAULTS.busyNanos() + SalesNodes.CALM_NANOS);
+                .until(FAULTS.busyNanos() + SalesNodes.FAULT_FREE_NANOS);
     }
 }

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The histories of clients of the sales service are linearizable, with no sale lost or doubled: {@value #USUAL} schedules in every
- * build, 2,000 with {@code -Dregente.long=true}. The judge of these histories finds wrong services.
+ * The histories of clients of the sales service are linearizable, with no sale lost or doubled: {@value #USUAL}
+ * schedules in every build, 2,000 with {@code -Dregente.long=true}. The judge of these histories finds wrong services.
  */
 @Tag("slow")
 class SalesServiceHistoryTest {
@@ -54,7 +54,7 @@ class SalesServiceHistoryTest {
                     .as("seed %s: %s", seed, judgement.faults())
                     .isEqualTo(SalesHistory.Outcome.OK);
             requests.add(service.clients.history().calls().size());
-            answers.add(service.clients.answers());
+            answers.add(service.clients.answerCount());
             tried.add(judgement.tried());
         });
         System.out.printf(
@@ -64,8 +64,8 @@ class SalesServiceHistoryTest {
     }
 
     /**
-     * Returns a schedule that reveals the mutant. The search starts there, and continues if the schedules have changed. With {@code
-     * -Dregente.long=true} it starts with the first one.
+     * Returns a schedule that reveals the mutant. The search starts there, and continues if the schedules have changed.
+     * With {@code -Dregente.long=true} it starts with the first one.
      */
     private static long firstSeed(ServiceMutant mutant) {
         if (Runs.longRuns() > 0) {

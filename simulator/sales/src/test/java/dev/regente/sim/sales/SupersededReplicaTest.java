@@ -27,8 +27,8 @@ class SupersededReplicaTest {
             for (int i = 0; i < 4; i++) {
                 long number = random.nextLong();
                 run.at(
-                        random.nextLong(scenario.untilNanos() - AbstractElection.CALM_NANOS),
-                        s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaAsk.Returned(number)));
+                        random.nextLong(scenario.untilNanos() - WorstCaseElectionRun.FAULT_FREE_NANOS),
+                        s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaAsk.RestoredFromCopy(number)));
             }
             run.watch((occurrence, world) -> lostVotes[0] += (int) occurrence.notices().stream()
                     .filter(new ReplicaNotice.Eligible(false, ReplicaNotice.Eligible.RETURNED)::equals)

@@ -30,12 +30,13 @@ final class WrongService extends SalesService {
     @Override
     boolean readsLocally(NodeId node) {
         return mutant == ServiceMutant.READ_ANYWHERE
-                || (mutant == ServiceMutant.READ_WITHOUT_ROUND && serving(world).contains(node));
+                || (mutant == ServiceMutant.READ_WITHOUT_ROUND
+                        && findServingNodes(world).contains(node));
     }
 
     @Override
-    List<Routed> routeApplication(Notice notice) {
-        return super.routeApplication(notice).stream()
+    List<Routed> routeApplicationNotice(Notice notice) {
+        return super.routeApplicationNotice(notice).stream()
                 .map(each -> mutant == ServiceMutant.SNAPSHOT_FORGETS_VOIDS
                                 && each.ask() instanceof SalesApplication.TakeOver taken
                         ? new Routed(
@@ -50,11 +51,11 @@ final class WrongService extends SalesService {
     }
 
     @Override
-    SalesBook book() {
+    SimulatedSales createSales() {
         return new WrongBook();
     }
 
-    private final class WrongBook extends SalesBook {
+    private final class WrongBook extends SimulatedSales {
         private long countedTwice;
 
         @Override

@@ -10,9 +10,9 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Checks the sale counts that clients received, in a history without voids. A count must include every sale recorded
- * before it was requested, must exclude sales requested after it was answered, and must not be lower than an earlier
- * count. This check is cheap but incomplete: only a full linearizability search finds every wrong count.
+ * Checks the sale counts that clients received, in a history in which no sale is voided. A count must include every
+ * sale recorded before it was requested, must exclude sales requested after it was answered, and must not be lower than
+ * an earlier count. This check is cheap but incomplete: only a full linearizability search finds every wrong count.
  */
 final class CountCheck {
     /**
@@ -24,16 +24,16 @@ final class CountCheck {
     private final long[] requested;
 
     CountCheck(Collection<List<SaleCall>> sales) {
-        recorded = earliestTimes(sales, SaleCall::provesRecorded, SaleCall::endNanos);
+        recorded = findEarliestTimes(sales, SaleCall::provesRecorded, SaleCall::endNanos);
         // The answer REPEAT means that an earlier request had recorded the sale.
-        requested = earliestTimes(
+        requested = findEarliestTimes(
                 sales,
                 call -> call.request() == Request.RECORD
                         && (call.answer() == Answer.DONE || call.answer() == Answer.NONE),
                 SaleCall::startNanos);
     }
 
-    private static long[] earliestTimes(
+    private static long[] findEarliestTimes(
             Collection<List<SaleCall>> sales, Predicate<SaleCall> which, ToLongFunction<SaleCall> when) {
         return sales.stream()
                 .mapToLong(calls ->
@@ -43,7 +43,7 @@ final class CountCheck {
     }
 
     /** Returns a sentence for each count that cannot be right. */
-    List<String> faults(List<SaleCall> counts) {
+    List<String> findViolations(List<SaleCall> counts) {
         List<String> faults = new ArrayList<>();
         List<SaleCall> byAnswer = counts.stream()
                 .sorted(Comparator.comparingLong(SaleCall::endNanos))
@@ -59,11 +59,14 @@ final class CountCheck {
             long least = countBelow(recorded, count.startNanos());
             long most = countBelow(requested, count.endNanos());
             if (count.count() < least) {
-                faults.add(count.count() + " counted, when " + least + " sales stood already");
+                faults.add("a client was told that there are " + count.count() + " sales, but " + least
+                        + " were already recorded before it asked");
             } else if (count.count() > most) {
-                faults.add(count.count() + " counted, when only " + most + " had been asked for");
+                faults.add("a client was told that there are " + count.count() + " sales, but only " + most
+                        + " had been submitted by then");
             } else if (count.count() < highest) {
-                faults.add(count.count() + " counted, after an answer of " + highest);
+                faults.add("a client was told that there are " + count.count()
+                        + " sales, but an earlier answer had already counted " + highest);
             }
         }
         return faults;

@@ -14,10 +14,12 @@ import java.util.function.UnaryOperator;
 /**
  * Searches for a linearization: one order of concurrent requests in which every answer is right. The algorithm is Wing
  * and Gong's, with Lowe's cache of visited states. A request takes effect at one moment between its start and its
- * answer; one without an answer, at any later moment or never. An answer and a start at one instant are concurrent.
+ * answer. A request without an answer takes effect at any moment after its start, or never. If one request is answered
+ * at the same instant at which another starts, the two count as concurrent.
  *
- * <p>Single-threaded; a pure function of its input. The search is exact unless it exceeds its budget, which it reports.
- * Time and memory grow with the budget.
+ * <p>The search runs on one thread, and depends only on its input. Its budget is the maximum number of partial orders
+ * that it may visit. The result is exact unless the budget is exceeded, which the result then says. Time and memory
+ * grow with the budget.
  *
  * @param <S> the state of the object; an immutable value with {@code equals}
  */
@@ -30,10 +32,11 @@ final class Linearization<S> {
      *
      * @param startNanos the time when it was sent
      * @param endNanos the time of its answer; {@link #NEVER} if there was none
-     * @param effect returns the next state; null if the answer does not fit the state
+     * @param effect returns the state after the request, or null if the request's answer is impossible in the given
+     *     state
      */
     record Call<S>(Object what, long startNanos, long endNanos, UnaryOperator<S> effect) {
-        boolean answered() {
+        boolean isAnswered() {
             return endNanos != NEVER;
         }
     }
@@ -42,12 +45,13 @@ final class Linearization<S> {
      * The result of a search.
      *
      * @param tried the number of partial orders visited
-     * @param stuck without a linearization: the requests that had to follow the longest partial order, but did not fit
-     * @param state the state after that order
+     * @param stuck if there is no linearization, the requests that had to come next after the longest partial order but
+     *     whose answers were impossible at that point
+     * @param state the state after the longest partial order
      */
     record Result<S>(Outcome outcome, int tried, List<Call<S>> stuck, S state) {}
 
-    private record Tried<S>(BitSet done, S state) {}
+    private record VisitedState<S>(BitSet done, S state) {}
 
     /** A partial order, and the requests that may follow it. */
     private static final class Step<S> {
@@ -65,7 +69,7 @@ final class Linearization<S> {
 
     private final List<Call<S>> calls;
     private final BitSet done = new BitSet();
-    private final Set<Tried<S>> tried = new HashSet<>();
+    private final Set<VisitedState<S>> tried = new HashSet<>();
     private int unplaced;
     private int fewestUnplaced = Integer.MAX_VALUE;
     private Step<S> longest;
@@ -73,13 +77,13 @@ final class Linearization<S> {
     private Linearization(List<Call<S>> history) {
         calls = new ArrayList<>(history);
         calls.sort(Comparator.<Call<S>>comparingLong(Call::startNanos).thenComparingLong(Call::endNanos));
-        unplaced = (int) calls.stream().filter(Call::answered).count();
+        unplaced = (int) calls.stream().filter(Call::isAnswered).count();
     }
 
     /**
      * Searches for a linearization.
      *
-     * @param budget the most partial orders to visit
+     * @param budget the maximum number of partial orders to visit
      */
     static <S> Result<S> check(List<Call<S>> history, S initial, int budget) {
         return new Linearization<S>(history).search(initial, budget);
@@ -87,7 +91,7 @@ final class Linearization<S> {
 
     private Result<S> search(S initial, int budget) {
         Deque<Step<S>> path = new ArrayDeque<>();
-        path.push(new Step<>(initial, -1, candidates()));
+        path.push(new Step<>(initial, -1, findCandidates()));
         while (!path.isEmpty()) {
             Step<S> top = path.peek();
             if (unplaced < fewestUnplaced) {
@@ -95,10 +99,10 @@ final class Linearization<S> {
                 longest = top;
             }
             if (unplaced == 0) {
-                return result(Outcome.OK);
+                return createResult(Outcome.OK);
             }
             if (tried.size() >= budget) {
-                return result(Outcome.UNKNOWN);
+                return createResult(Outcome.UNKNOWN);
             }
             if (top.position == top.candidates.size()) {
                 path.pop();
@@ -110,40 +114,43 @@ final class Linearization<S> {
                 }
             }
         }
-        return result(Outcome.VIOLATED);
+        return createResult(Outcome.VIOLATED);
     }
 
-    private Result<S> result(Outcome outcome) {
+    private Result<S> createResult(Outcome outcome) {
         List<Call<S>> stuck = outcome == Outcome.OK
                 ? List.of()
                 : longest.candidates.stream()
                         .map(calls::get)
-                        .filter(Call::answered)
+                        .filter(Call::isAnswered)
                         .toList();
         return new Result<>(outcome, tried.size(), stuck, longest.state);
     }
 
-    /** Appends a request to the order; null if it does not fit or the result was visited before. */
+    /**
+     * Appends a request to a partial order. Returns null if the request's answer is impossible at that point, or if the
+     * resulting state was visited before.
+     */
     private Step<S> append(Step<S> from, int index) {
         Call<S> call = calls.get(index);
         S after = call.effect().apply(from.state);
         // A request without an answer and without an effect may as well be left out.
-        if (after == null || (!call.answered() && after.equals(from.state))) {
+        if (after == null || (!call.isAnswered() && after.equals(from.state))) {
             return null;
         }
         done.set(index);
-        if (!tried.add(new Tried<>((BitSet) done.clone(), after))) {
+        if (!tried.add(new VisitedState<>((BitSet) done.clone(), after))) {
             done.clear(index);
             return null;
         }
-        unplaced -= call.answered() ? 1 : 0;
-        return new Step<>(after, index, candidates());
+        unplaced -= call.isAnswered() ? 1 : 0;
+        return new Step<>(after, index, findCandidates());
     }
 
     private void undo(int index) {
         if (index >= 0) {
             done.clear(index);
-            unplaced += calls.get(index).answered() ? 1 : 0;
+            unplaced += calls.get(index).isAnswered() ? 1 : 0;
         }
     }
 
@@ -151,7 +158,7 @@ final class Linearization<S> {
      * Returns the requests that can come next: those that started before any remaining request was answered. Unanswered
      * ones are last.
      */
-    private List<Integer> candidates() {
+    private List<Integer> findCandidates() {
         List<Integer> candidates = new ArrayList<>();
         long firstAnswer = NEVER;
         for (int i = done.nextClearBit(0); i < calls.size(); i = done.nextClearBit(i + 1)) {

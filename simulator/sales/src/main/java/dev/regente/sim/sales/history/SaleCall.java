@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param client the name of the client
  * @param sale the id of the sale; empty for a total
- * @param cents the amount of the sale, {@link #UNKNOWN_AMOUNT} if the answer does not contain it; or the total
+ * @param cents the amount of the sale or the sum of a total; {@link #UNKNOWN_AMOUNT} if the answer does not contain it
  * @param count the number of sales in a total
  * @param startNanos the time of the request, in nanoseconds of a clock that all clients share
  * @param endNanos the time of the answer; meaningless if there was none
@@ -31,7 +31,7 @@ public record SaleCall(
         RECORD,
         /** Void this sale. */
         VOID,
-        /** Show this sale. */
+        /** Read this sale. */
         LOOK,
         /** Return the number and sum of all valid sales. */
         TOTAL
@@ -45,7 +45,7 @@ public record SaleCall(
         REPEAT,
         /** The id belongs to a sale with other content. */
         OTHER_CONTENT,
-        /** The sale is valid. */
+        /** The sale exists and is not voided. */
         STANDS,
         /** The sale is void. */
         VOIDED,
@@ -57,24 +57,24 @@ public record SaleCall(
         NONE
     }
 
-    /** Returns a request to record a sale; answered by DONE, REPEAT, OTHER_CONTENT or NONE. */
+    /** Creates a request to record a sale. Its answer must be DONE, REPEAT, OTHER_CONTENT or NONE. */
     public static SaleCall recording(
             String client, String sale, long cents, Answer answer, long startNanos, long endNanos) {
         return new SaleCall(client, Request.RECORD, sale, cents, 0, answer, startNanos, endNanos);
     }
 
-    /** Returns a request to void a sale; answered by DONE, REPEAT, ABSENT or NONE. */
+    /** Creates a request to void a sale. Its answer must be DONE, REPEAT, ABSENT or NONE. */
     public static SaleCall voiding(String client, String sale, Answer answer, long startNanos, long endNanos) {
         return new SaleCall(client, Request.VOID, sale, 0, 0, answer, startNanos, endNanos);
     }
 
-    /** Returns a request to show a sale; answered by STANDS, VOIDED or ABSENT. */
+    /** Creates a request to read a sale. Its answer must be STANDS, VOIDED or ABSENT. */
     public static SaleCall looking(
             String client, String sale, Answer answer, long cents, long startNanos, long endNanos) {
         return new SaleCall(client, Request.LOOK, sale, cents, 0, answer, startNanos, endNanos);
     }
 
-    /** Returns a request for the total that was answered. */
+    /** Creates an answered request for the number and sum of all valid sales. */
     public static SaleCall totalling(String client, long count, long cents, long startNanos, long endNanos) {
         return new SaleCall(client, Request.TOTAL, "", cents, count, Answer.SUM, startNanos, endNanos);
     }

@@ -20,7 +20,10 @@ import java.util.function.UnaryOperator;
  * <p>Thread-safe. A check uses time and memory up to its budget, and reports if the budget was not enough.
  */
 public final class SalesHistory {
-    /** The default budget: partial orders to visit for each sale, and for the whole history. */
+    /**
+     * The default budget of a check, which is the maximum number of partial orders to visit for each sale, and for the
+     * whole history.
+     */
     public static final int BUDGET = 200_000;
 
     private static final int MAX_NAMED = 12;
@@ -55,8 +58,8 @@ public final class SalesHistory {
     private record Entry(boolean exists, long cents, boolean voided) {
         static final Entry ABSENT = new Entry(false, 0, false);
 
-        /** Returns the state after this request; null if the answer does not fit. */
-        Entry after(SaleCall call) {
+        /** Returns the state after the request, or null if the request's answer is impossible in this state. */
+        Entry apply(SaleCall call) {
             boolean fits =
                     switch (call.answer()) {
                         case DONE -> call.request() == SaleCall.Request.RECORD ? !exists : exists && !voided;
@@ -84,20 +87,20 @@ public final class SalesHistory {
     }
 
     /** The state of all sales. The map is never changed. */
-    private record Book(Map<String, Entry> sales, long count, long cents) {
-        Book after(SaleCall call) {
+    private record AllSalesState(Map<String, Entry> sales, long count, long cents) {
+        AllSalesState apply(SaleCall call) {
             if (call.request() == SaleCall.Request.TOTAL) {
                 return call.count() == count && call.cents() == cents ? this : null;
             }
             Entry before = sales.getOrDefault(call.sale(), Entry.ABSENT);
-            Entry after = before.after(call);
+            Entry after = before.apply(call);
             if (after == null || after.equals(before)) {
                 return after == null ? null : this;
             }
             Map<String, Entry> changed = new HashMap<>(sales);
             changed.put(call.sale(), after);
             int sign = after.voided() ? -1 : 1;
-            return new Book(changed, count + sign, cents + sign * after.cents());
+            return new AllSalesState(changed, count + sign, cents + sign * after.cents());
         }
 
         @Override
@@ -106,7 +109,7 @@ public final class SalesHistory {
         }
     }
 
-    /** Adds a request, in any order. */
+    /** Adds a request. Requests may be added in any order. */
     public synchronized void add(SaleCall call) {
         if (call.request() == SaleCall.Request.TOTAL) {
             (call.cents() == SaleCall.UNKNOWN_AMOUNT ? counts : totals).add(call);
@@ -115,7 +118,7 @@ public final class SalesHistory {
         }
     }
 
-    /** Returns all requests, in no order. */
+    /** Returns all requests, in no particular order. */
     public synchronized List<SaleCall> calls() {
         List<SaleCall> all = new ArrayList<>(totals);
         all.addAll(counts);
@@ -128,7 +131,7 @@ public final class SalesHistory {
         return List.copyOf(bySale.keySet());
     }
 
-    /** Returns the number of sales that were recorded, as some answer proves. */
+    /** Returns the number of sales for which at least one answer proves that they were recorded. */
     public synchronized long recorded() {
         return bySale.values().stream()
                 .filter(calls -> calls.stream().anyMatch(SaleCall::provesRecorded))
@@ -143,7 +146,7 @@ public final class SalesHistory {
     /**
      * Checks the history.
      *
-     * @param budget the most partial orders to visit for each sale, and for the whole history
+     * @param budget the maximum number of partial orders to visit for each sale, and for the whole history
      */
     public synchronized Judgement judge(int budget) {
         Verdicts verdicts = new Verdicts();
@@ -152,21 +155,22 @@ public final class SalesHistory {
                 calls,
                 Linearization.check(
                         calls.stream()
-                                .map(call -> SalesHistory.<Entry>call(call, entry -> entry.after(call)))
+                                .map(call -> SalesHistory.<Entry>toSearchCall(call, entry -> entry.apply(call)))
                                 .toList(),
                         Entry.ABSENT,
                         budget)));
         if (!totals.isEmpty() && verdicts.worst == Outcome.OK) {
-            List<Call<Book>> all = new ArrayList<>();
-            bySale.values().forEach(calls -> calls.forEach(call -> all.add(call(call, book -> book.after(call)))));
-            totals.forEach(call -> all.add(call(call, book -> book.after(call))));
-            verdicts.add("all sales", List.of(), Linearization.check(all, new Book(Map.of(), 0, 0), budget));
+            List<Call<AllSalesState>> all = new ArrayList<>();
+            bySale.values()
+                    .forEach(calls -> calls.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call)))));
+            totals.forEach(call -> all.add(toSearchCall(call, book -> book.apply(call))));
+            verdicts.add("all sales", List.of(), Linearization.check(all, new AllSalesState(Map.of(), 0, 0), budget));
         }
-        new CountCheck(bySale.values()).faults(counts).forEach(verdicts::addViolation);
+        new CountCheck(bySale.values()).findViolations(counts).forEach(verdicts::addViolation);
         return new Judgement(verdicts.worst, verdicts.faults, verdicts.tried);
     }
 
-    private static <S> Call<S> call(SaleCall call, UnaryOperator<S> effect) {
+    private static <S> Call<S> toSearchCall(SaleCall call, UnaryOperator<S> effect) {
         boolean answered = call.answer() != SaleCall.Answer.NONE;
         return new Call<>(call, call.startNanos(), answered ? call.endNanos() : Linearization.NEVER, effect);
     }

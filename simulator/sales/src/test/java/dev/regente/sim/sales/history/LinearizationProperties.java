@@ -58,7 +58,7 @@ class LinearizationProperties {
     }
 
     private static boolean hasValidOrder(List<Call<Integer>> left, int state, List<Call<Integer>> before) {
-        if (left.stream().noneMatch(Call::answered)) {
+        if (left.stream().noneMatch(Call::isAnswered)) {
             return true;
         }
         for (Call<Integer> next : left) {

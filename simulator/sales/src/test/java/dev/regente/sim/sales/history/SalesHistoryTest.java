@@ -177,14 +177,14 @@ class SalesHistoryTest {
         assertLinearizable();
         assertThat(history.recorded()).isEqualTo(2);
         counted(0, 22, 23);
-        assertViolated("0 counted, when 1 sales stood already");
+        assertViolated("there are 0 sales, but 1 were already recorded before it asked");
     }
 
     @Test
     void countAboveRequestedSalesIsViolation() {
         recorded("a", Answer.DONE, 5, 20);
         counted(2, 21, 25);
-        assertViolated("2 counted, when only 1 had been asked for");
+        assertViolated("there are 2 sales, but only 1 had been submitted by then");
     }
 
     @Test
@@ -194,6 +194,6 @@ class SalesHistoryTest {
         counted(0, 11, 20);
         assertLinearizable();
         counted(0, 13, 14);
-        assertViolated("0 counted, after an answer of 1");
+        assertViolated("there are 0 sales, but an earlier answer had already counted 1");
     }
 }

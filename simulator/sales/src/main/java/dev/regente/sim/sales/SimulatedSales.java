@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * One simulated node's sales, kept by the real {@link SalesMachine}. The simulation uses one seller, one store, and one
  * manager who voids sales.
  */
-class SalesBook {
+class SimulatedSales {
     private static final Cpf SELLER = new Cpf("12345678901");
     private static final Cpf MANAGER = new Cpf("56789012345");
     private static final String STORE = "martins-1";
@@ -33,25 +33,25 @@ class SalesBook {
     /**
      * The result of a read.
      *
-     * @param sale the sale; empty if there is none, or for a total
+     * @param sale the sale that was read; empty if it does not exist or if the total was read
      * @param count the number of sales in the total
      * @param cents the amount of the total
      */
     record View(Optional<Sale> sale, long count, long cents) {}
 
-    SalesBook() {
+    SimulatedSales() {
         clear();
     }
 
-    static Command record(String id, long cents) {
-        return new Command.RecordSale(sale(id, cents), DAY, 1);
+    static Command createRecordCommand(String id, long cents) {
+        return new Command.RecordSale(createSale(id, cents), DAY, 1);
     }
 
-    static Command voidSale(String id) {
+    static Command createVoidCommand(String id) {
         return new Command.VoidSale(id, VOIDING);
     }
 
-    private static Sale sale(String id, long cents) {
+    private static Sale createSale(String id, long cents) {
         return new Sale(id, SELLER, STORE, new Cents(cents), DAY, true);
     }
 
@@ -101,7 +101,7 @@ class SalesBook {
         clear();
         for (Value each : ((Value.Seq) saved).items()) {
             Value.Rec rec = (Value.Rec) each;
-            Sale sale = sale(rec.text("id"), rec.num("cents"));
+            Sale sale = createSale(rec.text("id"), rec.num("cents"));
             state.add(rec.flag("voided") ? sale.withVoiding(VOIDING) : sale);
             ids.add(sale.id());
         }

@@ -24,24 +24,24 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Simulates replicas under a worst-case election, which guarantees only that each token has one holder. Any node may
- * get any token at any time, so several nodes may lead at once. A phase of random requests and faults is followed by a
- * calm phase without faults. In the calm phase the node with the highest token must serve, and a proposal must be
- * committed on all nodes.
+ * Simulates replicas under a worst-case election, which guarantees only that each token has one holder. (A token is the
+ * number of a leader's term.) Any node may get any token at any time, so several nodes may lead at once. A phase of
+ * random requests and faults is followed by a fault-free phase, in which the node with the highest token must serve,
+ * and a proposal must be committed on all nodes.
  */
-final class AbstractElection implements Program, SystemRun {
+final class WorstCaseElectionRun implements Program, SystemRun {
     private static final String PART = ReplicaChecker.PART;
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
-    /** The length of the calm phase, in which a new coordinator must commit a proposal on all nodes. */
-    static final long CALM_NANOS = 5 * SECOND;
+    /** The length of the fault-free phase, in which a new coordinator must commit a proposal on all nodes. */
+    static final long FAULT_FREE_NANOS = 5 * SECOND;
 
     private final Roster roster;
     private final ReplicaConfig config;
     private final Set<ReplicaRule> removed;
-    private final Storm storm;
+    private final RandomWorkload mix;
     private final ReplicaChecker checker = new ReplicaChecker();
     private final Map<Long, NodeId> holders = new TreeMap<>();
     private final Set<NodeId> failed = new TreeSet<>();
@@ -53,19 +53,19 @@ final class AbstractElection implements Program, SystemRun {
     private long values;
     private long lastRequest;
 
-    AbstractElection(int nodes, Set<ReplicaRule> removed, Storm storm) {
-        this(nodes, removed, storm, false);
+    WorstCaseElectionRun(int nodes, Set<ReplicaRule> removed, RandomWorkload mix) {
+        this(nodes, removed, mix, false);
     }
 
-    AbstractElection(int nodes, Set<ReplicaRule> removed, Storm storm, boolean fixedResend) {
+    WorstCaseElectionRun(int nodes, Set<ReplicaRule> removed, RandomWorkload mix, boolean fixedResend) {
         this.roster = Roster.of(nodes);
         this.config = new ReplicaConfig(
                 new ReplicaConfig.Timing(20 * MILLI, 100 * MILLI, SECOND, SECOND / 2, SECOND / 2, SECOND, SECOND),
-                new ReplicaConfig.Limits(storm.batch(), 1_000, 64, 2, 64, 20, 2, 200),
+                new ReplicaConfig.Limits(mix.batch(), 1_000, 64, 2, 64, 20, 2, 200),
                 fixedResend);
         this.removed = removed;
-        this.storm = storm;
-        this.stepsLeft = storm.steps();
+        this.mix = mix;
+        this.stepsLeft = mix.steps();
     }
 
     // ---- the nodes
@@ -73,8 +73,8 @@ final class AbstractElection implements Program, SystemRun {
     @Override
     public List<Part<?>> parts(NodeId node) {
         List<Value> applied = world.disk(node).durable(EmptyApplication.PART, EmptyApplication.STORE);
-        long index = EmptyApplication.appliedOn(applied).index();
-        Position installed = EmptyApplication.installedOn(applied);
+        long index = EmptyApplication.readAppliedPosition(applied).index();
+        Position installed = EmptyApplication.readInstalledPosition(applied);
         return List.of(
                 new Part<>(PART, new ReplicaKernel(roster, node, config, index, installed, removed)),
                 new Part<>(EmptyApplication.PART, new EmptyApplication()));
@@ -97,11 +97,11 @@ final class AbstractElection implements Program, SystemRun {
 
     @Override
     public List<Checker> checkers() {
-        return List.of(checker, new AtEnd());
+        return List.of(checker, new ConvergenceChecker());
     }
 
-    /** Returns the checker without the check at the end, for runs that stop before the calm phase. */
-    Checker checker() {
+    /** Returns the checker without the check at the end, for runs that stop before the fault-free phase. */
+    Checker safetyChecker() {
         return checker;
     }
 
@@ -110,8 +110,8 @@ final class AbstractElection implements Program, SystemRun {
         return Purpose.OTHER;
     }
 
-    /** Checks at the end that all nodes have converged in the calm phase. */
-    private final class AtEnd implements Checker {
+    /** Checks at the end that all nodes have converged in the fault-free phase. */
+    private final class ConvergenceChecker implements Checker {
         @Override
         public void after(dev.regente.sim.core.Occurrence occurrence, World seen) {}
 
@@ -140,40 +140,40 @@ final class AbstractElection implements Program, SystemRun {
     /** Schedules the requests and faults of the run. */
     @Override
     public void workload(Simulation simulation) {
-        runIn(simulation);
-        if (storm.weights().containsKey(Storm.Act.RETURN_DISK)) {
+        attachTo(simulation);
+        if (mix.weights().containsKey(RandomWorkload.Action.RETURN_DISK)) {
             simulation.keepDiskHistory();
         }
         draw = simulation.choices().stream("workload/storm");
-        simulation.at(0, this::step);
-        simulation.at(untilNanos() - CALM_NANOS, this::startCalmPhase);
+        simulation.at(0, this::runNextAction);
+        simulation.at(untilNanos() - FAULT_FREE_NANOS, this::startFaultFreePhase);
     }
 
     /** Attaches the simulation without scheduling the workload, for tests that inject their own events. */
-    void runIn(Simulation simulation) {
+    void attachTo(Simulation simulation) {
         world = simulation;
     }
 
     /** Returns the latest end of the phase with faults. */
-    long stormNanos() {
-        return storm.steps() * storm.gapMicros() * MICRO;
+    long faultPhaseEndNanos() {
+        return mix.steps() * mix.maxIntervalMicros() * MICRO;
     }
 
     /** Returns the latest end of the run. */
     long untilNanos() {
-        return stormNanos() + 2 * storm.lastingMicros() * MICRO + CALM_NANOS;
+        return faultPhaseEndNanos() + 2 * mix.maxFaultMicros() * MICRO + FAULT_FREE_NANOS;
     }
 
-    private void step(Simulation sim) {
+    private void runNextAction(Simulation sim) {
         if (stepsLeft-- > 0) {
             performRandomAction(sim);
-            sim.at(sim.now() + draw.between(0, storm.gapMicros()) * MICRO, this::step);
+            sim.at(sim.now() + draw.between(0, mix.maxIntervalMicros()) * MICRO, this::runNextAction);
         }
     }
 
     private void performRandomAction(Simulation sim) {
-        NodeId node = anyNode();
-        switch (drawAct()) {
+        NodeId node = drawNode();
+        switch (drawAction()) {
             case NEW_TOKEN -> giveToken(sim, highest + 1 + draw.choose(2), node);
             case ANY_TOKEN -> {
                 boolean recent = draw.choose(2) == 0;
@@ -184,8 +184,8 @@ final class AbstractElection implements Program, SystemRun {
             }
             case END_LEAD -> endLead(sim, node);
             case PROPOSE -> propose(sim);
-            case READ -> sim.ask(NodesRun.chooseNode(sim, draw), PART, new ReplicaAsk.ConfirmRead(++requests));
-            case HAND_OFF -> sim.ask(NodesRun.chooseNode(sim, draw), PART, new ReplicaAsk.PrepareHandOff(node));
+            case READ -> sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaAsk.ConfirmRead(++requests));
+            case HAND_OFF -> sim.ask(SalesClusterRun.chooseNode(sim, draw), PART, new ReplicaAsk.PrepareHandOff(node));
             case CRASH -> {
                 sim.crash(node, draw.choose(2) == 1);
                 failed.remove(node);
@@ -193,7 +193,7 @@ final class AbstractElection implements Program, SystemRun {
             }
             case ISOLATE -> isolate(sim, node);
             case CUT -> {
-                NodeId to = anyNode();
+                NodeId to = drawNode();
                 if (!to.equals(node)) {
                     sim.cut(node, to);
                     sim.at(sim.now() + drawDuration(), s -> s.heal(node, to));
@@ -219,10 +219,10 @@ final class AbstractElection implements Program, SystemRun {
         }
     }
 
-    private Storm.Act drawAct() {
-        int sum = storm.weights().values().stream().mapToInt(Integer::intValue).sum();
+    private RandomWorkload.Action drawAction() {
+        int sum = mix.weights().values().stream().mapToInt(Integer::intValue).sum();
         int rest = draw.choose(sum);
-        for (Map.Entry<Storm.Act, Integer> act : storm.weights().entrySet()) {
+        for (Map.Entry<RandomWorkload.Action, Integer> act : mix.weights().entrySet()) {
             rest -= act.getValue();
             if (rest < 0) {
                 return act.getKey();
@@ -231,17 +231,17 @@ final class AbstractElection implements Program, SystemRun {
         throw new AssertionError("Expected at least one action with a positive weight");
     }
 
-    private NodeId anyNode() {
+    private NodeId drawNode() {
         return world.nodes().get(draw.choose(world.nodes().size()));
     }
 
     private long drawDuration() {
-        return draw.between(0, storm.lastingMicros()) * MICRO;
+        return draw.between(0, mix.maxFaultMicros()) * MICRO;
     }
 
     /**
-     * Gives a new token to this node. A token that was given before goes to its first holder again, because each token
-     * has one holder.
+     * Gives a new token to the given node. A token that was given before goes to its first holder again, because each
+     * token has one holder.
      */
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);
@@ -260,7 +260,7 @@ final class AbstractElection implements Program, SystemRun {
 
     private void propose(Simulation sim) {
         long value = values > 0 && draw.choose(4) == 3 ? 1 + draw.choose((int) values) : ++values;
-        propose(sim, NodesRun.chooseNode(sim, draw), value);
+        propose(sim, SalesClusterRun.chooseNode(sim, draw), value);
     }
 
     private void propose(Simulation sim, NodeId node, long value) {
@@ -276,25 +276,28 @@ final class AbstractElection implements Program, SystemRun {
         sim.at(sim.now() + drawDuration(), s -> s.healPartition(groups));
     }
 
-    // ---- the calm phase, without faults
+    // ---- the fault-free phase
 
-    private void startCalmPhase(Simulation sim) {
+    private void startFaultFreePhase(Simulation sim) {
         sim.healAll();
         failed.forEach(node -> sim.crash(node, false));
         for (NodeId node : sim.nodes()) {
             sim.slowDisk(node, 0);
             sim.restart(node);
         }
-        NodeId last = anyNode();
-        sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, votingNode(s, last)));
+        NodeId last = drawNode();
+        sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, chooseVotingNode(s, last)));
         sim.at(sim.now() + 3 * SECOND, s -> {
             propose(s, holders.get(highest), ++values);
             lastRequest = requests;
         });
     }
 
-    /** Returns this node, or one that votes: no election gives a token to a node that must catch up first. */
-    private static NodeId votingNode(Simulation sim, NodeId node) {
+    /**
+     * Returns the given node if it votes, and otherwise a node that does. A real election never gives a token to a node
+     * that must catch up first.
+     */
+    private static NodeId chooseVotingNode(Simulation sim, NodeId node) {
         return sim.kernel(node, PART, ReplicaKernel.class).votes()
                 ? node
                 : sim.nodes().stream()

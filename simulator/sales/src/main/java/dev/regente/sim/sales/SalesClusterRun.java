@@ -40,7 +40,7 @@ import java.util.Set;
  * tokens}, a replica and an application, wired together as in the server. Subclasses define the application, the
  * clients and the checks.
  */
-abstract class NodesRun implements Program, SystemRun {
+abstract class SalesClusterRun implements Program, SystemRun {
     static final String ELECTION = "election";
     static final String REPLICA = ReplicaChecker.PART;
 
@@ -56,18 +56,18 @@ abstract class NodesRun implements Program, SystemRun {
     Simulation world;
 
     /** Creates a run whose replicas have the given safety rules switched off. */
-    NodesRun(Scenario scenario, Set<ReplicaRule> removed) {
+    SalesClusterRun(Scenario scenario, Set<ReplicaRule> removed) {
         this.scenario = scenario;
         this.removed = removed;
         this.hasFixedMembers = !scenario.changesMembers();
-        this.operator = new MemberOperator(scenario, false, (leader, next) -> replica(world, leader)
+        this.operator = new MemberOperator(scenario, false, (leader, next) -> findReplica(world, leader)
                 .membershipChangeBlocker(next)
                 .isEmpty());
     }
 
-    abstract Application application();
+    abstract Application createApplication();
 
-    abstract List<Routed> routeApplication(Notice notice);
+    abstract List<Routed> routeApplicationNotice(Notice notice);
 
     @Override
     public final List<Part<?>> parts(NodeId node) {
@@ -79,13 +79,13 @@ abstract class NodesRun implements Program, SystemRun {
                 .withStagger(scenario.cluster().staggers());
         return List.of(
                 new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
-                new Part<>(REPLICA, replica(node, applied)),
-                new Part<>(Application.PART, application()));
+                new Part<>(REPLICA, createReplica(node, applied)),
+                new Part<>(Application.PART, createApplication()));
     }
 
-    private ReplicaKernel replica(NodeId node, List<Value> applied) {
-        long index = Application.appliedOn(applied).index();
-        Position installed = Application.installedOn(applied);
+    private ReplicaKernel createReplica(NodeId node, List<Value> applied) {
+        long index = Application.readAppliedPosition(applied).index();
+        Position installed = Application.readInstalledPosition(applied);
         Roster members = MemberOperator.settings(scenario, node);
         return new ReplicaKernel(
                 members,
@@ -103,23 +103,23 @@ abstract class NodesRun implements Program, SystemRun {
     @Override
     public final List<Routed> route(NodeId node, String part, Notice notice) {
         if (notice instanceof ElectionNotice.MembersChanged change) {
-            return toReplica(new ReplicaAsk.Members(change.configuration().roster(node), change.isFirstDisk()));
+            return routeToReplica(new ReplicaAsk.Members(change.configuration().roster(node), change.isFirstDisk()));
         }
         if (part.equals(ELECTION)) {
             ElectionEvent event = ElectionEvent.of(notice, node, 0, 0);
             return event == null
                     ? List.of()
-                    : ReplicaWiring.fromElection(event).stream()
+                    : ReplicaWiring.toReplicaRequests(event).stream()
                             .map(ask -> new Routed(REPLICA, ask))
                             .toList();
         }
-        List<Routed> requests = ReplicaWiring.toElection(notice).stream()
+        List<Routed> requests = ReplicaWiring.toElectionRequests(notice).stream()
                 .map(request -> new Routed(ELECTION, request.toAsk()))
                 .toList();
-        return requests.isEmpty() ? routeApplication(notice) : requests;
+        return requests.isEmpty() ? routeApplicationNotice(notice) : requests;
     }
 
-    static List<Routed> toReplica(ReplicaAsk ask) {
+    static List<Routed> routeToReplica(ReplicaAsk ask) {
         return List.of(new Routed(REPLICA, ask));
     }
 
@@ -157,8 +157,8 @@ abstract class NodesRun implements Program, SystemRun {
     }
 
     /**
-     * Returns the assumptions behind the election's guarantees. The guarantees of the replica and the application need
-     * none.
+     * Returns the assumptions behind the election's guarantees. The guarantees of the replica and the application hold
+     * without any assumptions.
      */
     @Override
     public final Optional<Map<String, Set<Assumption>>> claims() {
@@ -174,15 +174,15 @@ abstract class NodesRun implements Program, SystemRun {
      * Returns the nodes that accept proposals. They may include a former coordinator that has not yet heard of its
      * successor.
      */
-    static List<NodeId> serving(World seen) {
+    static List<NodeId> findServingNodes(World seen) {
         return seen.nodes().stream()
-                .filter(node -> seen.isUp(node) && replica(seen, node).serves())
+                .filter(node -> seen.isUp(node) && findReplica(seen, node).serves())
                 .toList();
     }
 
     /** Picks the node for a client's request, usually one that serves. */
     static NodeId chooseNode(World seen, Choices.Stream draw) {
-        List<NodeId> serving = serving(seen);
+        List<NodeId> serving = findServingNodes(seen);
         List<NodeId> among = serving.isEmpty() || draw.choose(8) == 7 ? seen.nodes() : serving;
         return among.get(draw.choose(among.size()));
     }
@@ -190,11 +190,11 @@ abstract class NodesRun implements Program, SystemRun {
     /** Returns the serving node with the newest term. */
     @Override
     public final Optional<NodeId> leader(World seen) {
-        return serving(seen).stream()
-                .max(Comparator.comparingLong(node -> replica(seen, node).term()));
+        return findServingNodes(seen).stream()
+                .max(Comparator.comparingLong(node -> findReplica(seen, node).term()));
     }
 
-    private static ReplicaKernel replica(World seen, NodeId node) {
+    private static ReplicaKernel findReplica(World seen, NodeId node) {
         return seen.kernel(node, REPLICA, ReplicaKernel.class);
     }
 }
