@@ -42,7 +42,7 @@ IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3].t \/ M("EX
 IsFree(r) == r.h = None /\ (r.p = 0 \/ M("UNKNOWN_IS_HELD"))      \* with a number and no holder, the holder is unknown
 MayTake(n) == LET r == st[n].know IN IsFree(r) \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
 
-Hold(n) ==           \* takes or renews the row: LeaseStoreAccess.hold
+Hold(n) ==           \* takes or renews the row: LeaseStoreAccess.writeSelfAsHolder
   LET s == st[n]
       t == IF s.hold > 0 /\ s.hold >= s.top THEN s.hold ELSE s.top + 1
       same == M("OWN_VERSION") /\ Own(n, s.know) /\ t = s.know.t

@@ -52,27 +52,27 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
     }
 
     @Override
-    public void leadExtended(long slackNanos) {
+    public void onLeadershipExtended(long slackNanos) {
         forwardToAll(metrics -> metrics.leadExtended(slackNanos));
     }
 
     @Override
-    public void recordDurable(long nanos) {
+    public void onRecordDurable(long nanos) {
         forwardToAll(metrics -> metrics.recordDurable(nanos));
     }
 
     @Override
-    public void echo(int peer, long nanos) {
+    public void onHeartbeatAcknowledged(int peer, long nanos) {
         forwardToAll(metrics -> metrics.echo(peer, nanos));
     }
 
     @Override
-    public void heartbeatsMissed(int leader, long count) {
+    public void onHeartbeatsMissed(int leader, long count) {
         forwardToAll(metrics -> metrics.heartbeatsMissed(leader, count));
     }
 
     @Override
-    public void paused(long nanos) {
+    public void onProcessPaused(long nanos) {
         forwardToAll(metrics -> metrics.paused(nanos));
     }
 

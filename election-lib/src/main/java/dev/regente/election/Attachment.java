@@ -101,7 +101,8 @@ public final class Attachment<M> {
     /**
      * Gives the kernel a store that keeps all records since the last snapshot.
      *
-     * @param startsAfresh whether a record is a snapshot, which replaces all records before it. Called on the disk thread
+     * @param startsAfresh whether a record is a snapshot, which replaces all records before it. Called on the disk
+     *     thread
      */
     public Attachment<M> keepsAll(String store, Predicate<Value> startsAfresh) {
         stores.put(store, startsAfresh);
@@ -250,7 +251,8 @@ public final class Attachment<M> {
             String file = name + "-" + each.getKey();
             Predicate<Value> startsAfresh = each.getValue();
             opened.put(
-                    each.getKey(), startsAfresh == null ? storage.records(file) : storage.journal(file, startsAfresh));
+                    each.getKey(),
+                    startsAfresh == null ? storage.openRecordStore(file) : storage.journal(file, startsAfresh));
         }
         setup = new KernelSetup<>(name, kernel, codec, opened, new Listener(state, requests), null, null);
         return setup;

@@ -128,7 +128,9 @@ final class Callbacks {
         };
     }
 
-    /** Sets the receiver of the trace. An exception ends the trace, because on the event loop it would stop the node. */
+    /**
+     * Sets the receiver of the trace. An exception ends the trace, because on the event loop it would stop the node.
+     */
     void setTrace(Consumer<String> lines) {
         Objects.requireNonNull(lines, "trace");
         AtomicBoolean over = new AtomicBoolean();

@@ -69,8 +69,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at one instant. But
-     * the leadership may end before the next line of the program runs: only a token protects a write.
+     * Whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at one
+     * instant. But the leadership may end before the next line of the program runs: only a token protects a write.
      */
     @Override
     public boolean isLeader() {
@@ -114,8 +114,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns the address of the leader's application, if this node knows a leader that {@linkplain ElectionBuilder#advertise
-     * advertises} one. Redirect callers there if this node cannot serve them.
+     * Returns the address of the leader's application, if this node knows a leader that {@linkplain
+     * ElectionBuilder#advertise advertises} one. Redirect callers there if this node cannot serve them.
      */
     @Override
     public Optional<Service> leaderService() {
@@ -153,8 +153,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Leaves the election as {@link #close} does, but {@link #start} can take part in it again, and all queued callbacks still run. Does
-     * nothing before the start.
+     * Leaves the election as {@link #close} does, but {@link #start} can take part in it again, and all queued
+     * callbacks still run. Does nothing before the start.
      *
      * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
      */
@@ -212,8 +212,9 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Compares the wall clocks of the nodes at this moment. Nodes ask each other for the time when they connect, and every ten
-     * seconds after that. Clocks may differ by {@link ElectionBuilder#clockTolerance}; a larger difference is logged.
+     * Compares the wall clocks of the nodes at this moment. Nodes ask each other for the time when they connect, and
+     * every ten seconds after that. Clocks may differ by {@link ElectionBuilder#clockTolerance}; a larger difference is
+     * logged.
      */
     public ClockComparison clocks() {
         ElectionDriver driver = local.last;

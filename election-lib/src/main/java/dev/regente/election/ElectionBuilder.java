@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds an {@link Election}. Either {@link #register} must be called, or {@link #node}, {@link #peers(String)} and one of {@link #data}
- * and {@link #volatileData}. Not thread-safe.
+ * Builds an {@link Election}. Either {@link #register} must be called, or {@link #node}, {@link #peers(String)} and one
+ * of {@link #data} and {@link #volatileData}. Not thread-safe.
  */
 public final class ElectionBuilder {
     /** The priority of a voter that never leads: it makes the voter a witness. */
@@ -78,8 +78,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets any lease store confirm leaders, as {@link #register(JdbcRegister)} does. Unless the store keeps a key, the candidates connect
-     * to each other only with a {@link Security.SharedKey}; without one, a killed leader is noticed when its lease is over.
+     * Lets any lease store confirm leaders, as {@link #register(JdbcRegister)} does. Unless the store keeps a key, the
+     * candidates connect to each other only with a {@link Security.SharedKey}; without one, a killed leader is noticed
+     * when its lease is over.
      */
     public ElectionBuilder register(LeaseStore store) {
         this.store = Objects.requireNonNull(store, "register");
@@ -133,8 +134,8 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets where this node listens, if not at its address in the list: {@code 0.0.0.0:7101}. With a {@link #register} the default is any
-     * free port, at all addresses of this machine.
+     * Sets where this node listens, if not at its address in the list: {@code 0.0.0.0:7101}. With a {@link #register}
+     * the default is any free port, at all addresses of this machine.
      */
     public ElectionBuilder bind(String address) {
         bind = address;
@@ -202,7 +203,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** The role of this node; default voter. The other nodes must list an observer as an observer, since it does not vote. */
+    /**
+     * The role of this node; default voter. The other nodes must list an observer as an observer, since it does not
+     * vote.
+     */
     public ElectionBuilder role(Role ownRole) {
         role = ownRole.toRosterRole();
         return this;
@@ -241,7 +245,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Before a leadership transfer, sends {@link ElectionEvent.Kind#HAND_OFF_WANTED} and waits for the application's answer. */
+    /**
+     * Before a leadership transfer, sends {@link ElectionEvent.Kind#HAND_OFF_WANTED} and waits for the application's
+     * answer.
+     */
     public ElectionBuilder asksBeforeHandOff() {
         asksBeforeHandOff = true;
         return this;
@@ -345,7 +352,10 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets the function to call on the callback thread when this node becomes the leader. The leadership may already be over. */
+    /**
+     * Sets the function to call on the callback thread when this node becomes the leader. The leadership may already be
+     * over.
+     */
     public ElectionBuilder onElected(Consumer<Lead> callback) {
         singleElectionMethods.add("onElected");
         callbacks.elected = Objects.requireNonNull(callback, "onElected");
@@ -353,9 +363,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gives up the leadership when {@link #onElected} throws, so that another node does the work. Recommended; off by default. This node
-     * is then no candidate for a second, and twice as long after each further failure, up to a minute; an {@link #onElected} that
-     * returns resets this. {@link #onRevoked} follows with {@link RevokeReason#STEPPED_DOWN}.
+     * Gives up the leadership when {@link #onElected} throws, so that another node does the work. Recommended; off by
+     * default. This node is then no candidate for a second, and twice as long after each further failure, up to a
+     * minute; an {@link #onElected} that returns resets this. {@link #onRevoked} follows with {@link
+     * RevokeReason#STEPPED_DOWN}.
      */
     public ElectionBuilder stepDownWhenOnElectedFails() {
         singleElectionMethods.add("stepDownWhenOnElectedFails");

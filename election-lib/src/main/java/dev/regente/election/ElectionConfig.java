@@ -298,7 +298,8 @@ public record ElectionConfig(
     }
 
     /**
-     * Returns warnings about a valid but unwise configuration, each one line with the remedy. They are logged at the start.
+     * Returns warnings about a valid but unwise configuration, each one line with the remedy. They are logged at the
+     * start.
      */
     public List<String> advice() {
         List<String> lines = new ArrayList<>();

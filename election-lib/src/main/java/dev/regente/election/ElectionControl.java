@@ -69,7 +69,7 @@ public final class ElectionControl {
      */
     public void checkNetwork() throws ElectionStartException {
         try {
-            Mesh.check(new NetworkSettings(local.config()).createMeshConfig(1, true, Map.of(), null));
+            Mesh.checkConfiguration(new NetworkSettings(local.config()).createMeshConfig(1, true, Map.of(), null));
         } catch (MeshException e) {
             throw new ElectionStartException(e);
         }
@@ -82,7 +82,7 @@ public final class ElectionControl {
      */
     public Optional<Instant> certificateEnd() {
         ElectionDriver driver = local.last;
-        return driver == null ? Optional.empty() : driver.loop().certificateEnd();
+        return driver == null ? Optional.empty() : driver.loop().certificateExpiry();
     }
 
     /** Returns the members that this node knows, each with its address. Another node may know newer ones. */

@@ -121,7 +121,8 @@ class ElectionDriver implements KernelSetup.Listener {
     /**
      * Connects this driver with the host of its kernel.
      *
-     * @param previous the driver of this election before a restart, whose eligibility is taken over; null if there was none
+     * @param previous the driver of this election before a restart, whose eligibility is taken over; null if there was
+     *     none
      */
     void bind(
             NodeLoop loop,
@@ -139,7 +140,10 @@ class ElectionDriver implements KernelSetup.Listener {
         attachments.forEach(attachment -> attachment.runOn(loop));
     }
 
-    /** Lets operators change the members while the node runs, if this kind of election has members. Call it before the start. */
+    /**
+     * Lets operators change the members while the node runs, if this kind of election has members. Call it before the
+     * start.
+     */
     void acceptMemberChanges() {}
 
     /** Starts the election of a single-election node. Called on the event loop, before the kernel starts. */
@@ -265,7 +269,7 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     @Override
-    public void connected(NodeId peer, String profile) {
+    public void onPeerConnected(NodeId peer, String profile) {
         try {
             services.remove(peer);
             Service.parse(profile).ifPresent(service -> services.put(peer, service));
@@ -279,12 +283,12 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     @Override
-    public String describe() {
+    public String describeLeaderlessState() {
         return explain().toSentence();
     }
 
     @Override
-    public void clockStopped(long nanos) {
+    public void onClockStopped(long nanos) {
         ask(new ElectionAsk.ClockGap(nanos));
     }
 
@@ -307,15 +311,15 @@ class ElectionDriver implements KernelSetup.Listener {
 
     /** Adds the state of whatever confirms the leader (the voters or the lease store) to the kernel's explanation. */
     Explanation explainConfirmation(Explanation kernel, Map<NodeId, String> links) {
-        return loop.explainStore(kernel, setup.name(), links);
+        return loop.addStoreDetails(kernel, setup.name(), links);
     }
 
     Explanation explain() {
-        Map<NodeId, String> links = host.links();
+        Map<NodeId, String> links = host.describeLinks();
         Explanation answer = explainConfirmation(kernelState.apply(NanoClock.nanos()), links);
         answer = addIfPresent(
                 answer, "clocks", loop.compareClocks(config.clockTolerance()).problem());
-        answer = addIfPresent(answer, "tooSlow", slowness());
+        answer = addIfPresent(answer, "tooSlow", describeTimingProblem());
         answer = addIfPresent(answer, "onElectedFailed", Optional.ofNullable(callbacks.electedFailure()));
         for (Map.Entry<NodeId, String> link : links.entrySet()) {
             answer = answer.with(link.getKey().toString(), link.getValue());

@@ -126,9 +126,11 @@ public final class ElectionNode implements AutoCloseable {
         return node.requireGeneration().loop.port();
     }
 
-    /** Returns the state of each peer's connection: {@code connected}, or why it is not. Empty if the node does not run. */
+    /**
+     * Returns the state of each peer's connection: {@code connected}, or why it is not. Empty if the node does not run.
+     */
     public Map<NodeId, String> links() {
-        return node.requireGeneration().loop.links();
+        return node.requireGeneration().loop.describeLinks();
     }
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */

@@ -8,7 +8,10 @@ import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by an attached kernel ({@link Attachment}). */
+/**
+ * A request to the election, by the application ({@link ElectionControl#request(ElectionRequest)}) or by an attached
+ * kernel ({@link Attachment}).
+ */
 public sealed interface ElectionRequest {
 
     /**

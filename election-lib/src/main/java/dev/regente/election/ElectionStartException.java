@@ -11,8 +11,8 @@ import java.security.cert.CertificateNotYetValidException;
 import java.util.Set;
 
 /**
- * Thrown if the node cannot start: a port in use, a data directory of another node, a damaged record. Nothing was changed. The
- * message is one line that says what to do; show it to the operator as it is.
+ * Thrown if the node cannot start: a port in use, a data directory of another node, a damaged record. Nothing was
+ * changed. The message is one line that says what to do; show it to the operator as it is.
  */
 public final class ElectionStartException extends Exception {
     private static final long serialVersionUID = 1L;

@@ -54,7 +54,10 @@ final class ElectionState {
      * is pending.
      */
     private @Nullable Runnable revokeAfterFailure;
-    /** The token whose event {@code ELECTED} was published, and {@code REVOKED} was not; {@link #NO_TOKEN} if there is none. */
+    /**
+     * The token whose event {@code ELECTED} was published, and {@code REVOKED} was not; {@link #NO_TOKEN} if there is
+     * none.
+     */
     private long publishedToken = NO_TOKEN;
 
     // on the callback thread
@@ -66,12 +69,17 @@ final class ElectionState {
 
     private boolean isRevokedEventPending;
 
-    /** The leadership of this node and the matching {@link #leadership}, in one object so that both are read together. */
+    /**
+     * The leadership of this node and the matching {@link #leadership}, in one object so that both are read together.
+     */
     private record OwnLeadership(Lead lead, Leadership leadership) {}
 
     private record DatedExplanation(Explanation explanation, long nanos) {}
 
-    /** @param giveUp ends a leadership whose {@code onElected} failed, with the time for which this node is then no candidate */
+    /**
+     * @param giveUp ends a leadership whose {@code onElected} failed, with the time for which this node is then no
+     *     candidate
+     */
     ElectionState(Callbacks callbacks, BiConsumer<Lead, Duration> giveUp) {
         this.callbacks = callbacks;
         this.giveUp = giveUp;
@@ -190,7 +198,10 @@ final class ElectionState {
         publish(ElectionEvent.Kind.STARTED, 0, "", nanos);
     }
 
-    /** Begins or extends a leadership. Returns false if the application has seen it run out, so that the kernel must end it. */
+    /**
+     * Begins or extends a leadership. Returns false if the application has seen it run out, so that the kernel must end
+     * it.
+     */
     boolean extend(long token, long untilNanos) {
         OwnLeadership current = ownLead;
         if (current != null && current.lead().tokenOrZero() == token) {
@@ -317,7 +328,10 @@ final class ElectionState {
         return lastHandOff;
     }
 
-    /** Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
+    /**
+     * Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be
+     * called again.
+     */
     void endLeadershipNow() {
         OwnLeadership current = ownLead;
         if (current != null) {

@@ -3,7 +3,8 @@ package dev.regente.election;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of an {@link EligibilityCheck}: whether this node may be elected, and whether it may go on if it leads already.
+ * The result of an {@link EligibilityCheck}: whether this node may be elected, and whether it may go on if it leads
+ * already.
  *
  * @param verdict the result
  * @param reason one line for {@link Election#explain} and the log; empty if it is eligible
@@ -20,7 +21,10 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
          * leading.
          */
         NOT_ELIGIBLE,
-        /** This node is not elected. If it leads already, it gives up the leadership at once, so that another node can take over. */
+        /**
+         * This node is not elected. If it leads already, it gives up the leadership at once, so that another node can
+         * take over.
+         */
         MUST_NOT_LEAD
     }
 

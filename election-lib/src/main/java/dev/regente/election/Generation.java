@@ -129,7 +129,7 @@ final class Generation implements NodeLoop.Owner {
         if (!config.cluster().equals(MeshConfig.WARM_UP)) {
             long driftPpm = config.safety() == Safety.LEASED ? config.driftPpm() : 0;
             boolean needsMajority = config.leaseStore() == null && config.safety() != Safety.CLASSIC;
-            loop.logLeaders(config.roster(), needsMajority, driftPpm, config.clockTolerance());
+            loop.enableLeaderLog(config.roster(), needsMajority, driftPpm, config.clockTolerance());
         }
         loop.listen();
     }
@@ -176,7 +176,7 @@ final class Generation implements NodeLoop.Owner {
     // --- callbacks from the event loop
 
     @Override
-    public void suspend() {
+    public void endLeadershipNow() {
         // Use an index, because an iterator would allocate, and memory may be exhausted.
         for (int i = 0; i < drivers.size(); i++) {
             drivers.get(i).state.endLeadershipNow();

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
  * }</pre>
  *
- * <p>Immutable. The tables are looked up at the first use of the {@code DataSource}, in the schema that its connection has then, and are
- * created only then. The election uses the database on a thread of its own, with one connection at a time.
+ * <p>Immutable. The tables are looked up at the first use of the {@code DataSource}, in the schema that its connection
+ * has then, and are created only then. The election uses the database on a thread of its own, with one connection at a
+ * time.
  */
 public final class JdbcRegister implements LeaseStore {
     private final DataSource database;
@@ -55,8 +56,9 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Returns a lease store whose candidate opens no port and connects to no other. It then reads the row three times per lease, and notices
-     * a killed leader only when its lease is over. It can transfer the leadership only by stepping down.
+     * Returns a lease store whose candidate opens no port and connects to no other. It then reads the row three times
+     * per lease, and notices a killed leader only when its lease is over. It can transfer the leadership only by
+     * stepping down.
      */
     public JdbcRegister withoutPort() {
         return new JdbcRegister(database, place, settings.address(), false, settings.interval());
@@ -67,7 +69,10 @@ public final class JdbcRegister implements LeaseStore {
         return withTablePlace(place.inSchema(schema));
     }
 
-    /** Returns a lease store that uses the tables in this schema, spelled exactly, if the schema of the connection has none. */
+    /**
+     * Returns a lease store that uses the tables in this schema, spelled exactly, if the schema of the connection has
+     * none.
+     */
     public JdbcRegister orInSchema(String schema) {
         return withTablePlace(place.orInSchema(schema));
     }
@@ -86,10 +91,13 @@ public final class JdbcRegister implements LeaseStore {
         return new JdbcRegister(database, place, settings.address(), settings.hasPort(), heartbeatInterval);
     }
 
-    /** Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables yourself. */
+    /**
+     * Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables
+     * yourself.
+     */
     public List<String> tableDefinitions() {
-        List<String> all = new ArrayList<>(LeaseTables.definitions(place));
-        all.add(Tables.slotsDefinition(place.qualify(Tables.SLOTS)));
+        List<String> all = new ArrayList<>(LeaseTables.formatDefinitions(place));
+        all.add(Tables.formatSlotsDefinition(place.qualify(Tables.SLOTS)));
         return List.copyOf(all);
     }
 

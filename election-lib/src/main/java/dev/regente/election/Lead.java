@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Lead {
     private static final long MILLI = 1_000_000L;
-    /** How much later a leadership may end by the wall clock, which has a resolution of a millisecond and is corrected in small steps. */
+    /**
+     * How much later a leadership may end by the wall clock, which has a resolution of a millisecond and is corrected
+     * in small steps.
+     */
     private static final long SLACK_MILLIS = 20;
 
     private final long token;
@@ -63,8 +66,8 @@ public final class Lead {
     }
 
     /**
-     * Returns the fencing token, which is larger than that of every earlier leader. Send it with every write to a shared
-     * resource, which must refuse smaller ones.
+     * Returns the fencing token, which is larger than that of every earlier leader. Send it with every write to a
+     * shared resource, which must refuse smaller ones.
      *
      * @throws IllegalStateException at {@link Safety#CLASSIC}, which has no tokens
      */
@@ -89,7 +92,10 @@ public final class Lead {
         return remainingNanos() > 0;
     }
 
-    /** Returns how long the leadership lasts unless extended: zero once it is over, one second for a valid leadership of {@link #of}. */
+    /**
+     * Returns how long the leadership lasts unless extended: zero once it is over, one second for a valid leadership of
+     * {@link #of}.
+     */
     public Duration remaining() {
         return Duration.ofNanos(remainingNanos());
     }
@@ -137,7 +143,10 @@ public final class Lead {
         return isMoved;
     }
 
-    /** Returns how long the lease lasts, even if the leadership has ended earlier. After a result of 0 the leadership is over for good. */
+    /**
+     * Returns how long the lease lasts, even if the leadership has ended earlier. After a result of 0 the leadership is
+     * over for good.
+     */
     long leaseLeftNanos() {
         return Math.max(remainingNanos(), leaseEndNanos - NanoClock.nanos());
     }

@@ -4,14 +4,17 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The interface of an election for application code. {@link Election} implements it for a real cluster. Code that takes this
- * interface can be tested with {@code FakeElection}, of the artifact {@code election-testing}, which leads and follows as the
- * test demands.
+ * The interface of an election for application code. {@link Election} implements it for a real cluster. Code that takes
+ * this interface can be tested with {@code FakeElection}, of the artifact {@code election-testing}, which leads and
+ * follows as the test demands.
  *
  * <p>Thread-safe. Only {@link #awaitLeader} blocks.
  */
 public interface LeaderElection {
-    /** Whether this node leads at this moment. The leadership may end before the next line runs: only its token protects a write. */
+    /**
+     * Whether this node leads at this moment. The leadership may end before the next line runs: only its token protects
+     * a write.
+     */
     boolean isLeader();
 
     /** The leadership of this node, or empty if it does not lead at this moment. */
@@ -21,8 +24,8 @@ public interface LeaderElection {
     Leadership leadership();
 
     /**
-     * Returns the address of the leader's application, if this node knows a leader that {@linkplain ElectionBuilder#advertise
-     * advertises} one. Redirect callers there if this node cannot serve them.
+     * Returns the address of the leader's application, if this node knows a leader that {@linkplain
+     * ElectionBuilder#advertise advertises} one. Redirect callers there if this node cannot serve them.
      */
     default Optional<Service> leaderService() {
         return Optional.empty();

@@ -23,8 +23,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of an election whose leaders a majority of voters confirms. It adds the state of this voter, and passes changes of the members
- * to the network and the attached kernels.
+ * The driver of an election whose leaders a majority of voters confirms. It adds the state of this voter, and passes
+ * changes of the members to the network and the attached kernels.
  */
 final class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private final ElectionKernel kernel;
@@ -55,12 +55,12 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public void cloneIsRunning(NodeId toldBy) {
+    public void onCloneDetected(NodeId toldBy) {
         ask(new ElectionAsk.CloneIsRunning(toldBy));
     }
 
     @Override
-    public void diskProblem(String reason) {
+    public void onDiskProblem(String reason) {
         ask(new ElectionAsk.DiskProblem(reason));
     }
 
@@ -105,8 +105,10 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public Optional<String> slowness() {
-        return roster().votes(config.self()) ? loop().slowness(config.settings(), roster()) : Optional.empty();
+    public Optional<String> describeTimingProblem() {
+        return roster().votes(config.self())
+                ? loop().describeTimingProblem(config.settings(), roster())
+                : Optional.empty();
     }
 
     @Override
@@ -133,17 +135,17 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     }
 
     @Override
-    public String asked(String question, AdminRequest.Asker asker) {
+    public String answerAdminRequest(String question, AdminRequest.Asker asker) {
         return memberService == null ? "" : memberService.answer(question, asker);
     }
 
     @Override
-    public void connected(NodeId peer, String profile) {
+    public void onPeerConnected(NodeId peer, String profile) {
         ask(new ElectionAsk.Session(peer, loop().connectedSession(peer)));
-        if (memberService != null && changed != null && loop().comparesHistory(peer)) {
+        if (memberService != null && changed != null && loop().supportsMembershipHistory(peer)) {
             ask(new ElectionAsk.TellMembers(peer));
         }
-        super.connected(peer, profile);
+        super.onPeerConnected(peer, profile);
     }
 
     @Override

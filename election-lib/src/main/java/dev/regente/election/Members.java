@@ -64,7 +64,7 @@ public final class Members {
         client = new MemberClient(
                 config.addresses(),
                 (asked, address, question) ->
-                        AdminRequest.ask(createMeshConfig(config, credentials, asked, address), question));
+                        AdminRequest.send(createMeshConfig(config, credentials, asked, address), question));
         force = false;
     }
 
@@ -121,7 +121,9 @@ public final class Members {
                 .findFirst()
                 .map(record -> new Stored(
                         StoredMembers.asPeers(record.configuration().members()),
-                        record.removedMembers().stream().map(NodeId::number).toList()));
+                        record.collectRemovedMembers().stream()
+                                .map(NodeId::number)
+                                .toList()));
     }
 
     /** Returns the members as the leader knows them; without a leader, as the first member that answers does. */

@@ -27,8 +27,8 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * The priority of this node in this election; default: that of the node. With {@link ElectionBuilder#NEVER} the node only
-     * votes.
+     * The priority of this node in this election; default: that of the node. With {@link ElectionBuilder#NEVER} the
+     * node only votes.
      */
     public NamedElectionBuilder priority(int rank) {
         priority = rank;
@@ -36,11 +36,12 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * Ranks the voters of the cluster by {@link Spread}, so that each is the preferred leader of its share of all elections, and the
-     * share of a node that is down is spread evenly over the others. Call it on all nodes or on none.
+     * Ranks the voters of the cluster by {@link Spread}, so that each is the preferred leader of its share of all
+     * elections, and the share of a node that is down is spread evenly over the others. Call it on all nodes or on
+     * none.
      *
-     * <p>The {@link #preemption} policy decides whether a preferred leader that returns takes its share back; with {@link
-     * Preemption#sticky} it does not.
+     * <p>The {@link #preemption} policy decides whether a preferred leader that returns takes its share back; with
+     * {@link Preemption#sticky} it does not.
      */
     public NamedElectionBuilder spread() {
         ElectionConfig config = node.config();
@@ -72,8 +73,8 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * See {@link ElectionBuilder#eligibleWhen(EligibilityCheck)}. Called for this election only, in addition to the check of
-     * the node, where common conditions such as a database belong. Up to 32 checks of a node run at one time.
+     * See {@link ElectionBuilder#eligibleWhen(EligibilityCheck)}. Called for this election only, in addition to the
+     * check of the node, where common conditions such as a database belong. Up to 32 checks of a node run at one time.
      */
     public NamedElectionBuilder eligibleWhen(EligibilityCheck check) {
         return eligibleWhen(check, Callbacks.CHECK_INTERVAL, Callbacks.CHECK_TIMEOUT);

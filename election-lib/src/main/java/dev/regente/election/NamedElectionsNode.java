@@ -80,7 +80,8 @@ final class NamedElectionsNode<E> extends Node {
     private static void run(Generation generation, LocalElection election) {
         NodeId self = generation.config.self();
         try {
-            ElectionDriver driver = election.createDriver(election.name, self, generation.storage.row(election.name));
+            ElectionDriver driver =
+                    election.createDriver(election.name, self, generation.storage.openRow(election.name));
             generation.drivers.add(driver);
             String profile = new NetworkSettings(driver.config).formatProfile(null);
             NamedElectionHost host = generation.loop.createElection(driver.setup, profile);

@@ -54,7 +54,10 @@ record NetworkSettings(ElectionConfig config) {
                 MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
     }
 
-    /** The settings that must be equal on all nodes. A peer with other values is refused, with a message that names them. */
+    /**
+     * The settings that must be equal on all nodes. A peer with other values is refused, with a message that names
+     * them.
+     */
     Map<String, String> sharedSettings() {
         Map<String, String> facts = new TreeMap<>();
         if (config.leaseStore() != null) {

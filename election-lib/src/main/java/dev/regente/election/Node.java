@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lifecycle of a node and its elections, behind {@link Election} and {@link ElectionNode}. Each start, and each recovery from a
- * failure such as an {@link OutOfMemoryError}, creates a new {@link Generation}; at most one runs at a time. A subclass
- * knows the elections: {@link SingleElectionNode} has one, and {@link NamedElectionsNode} has many.
+ * The lifecycle of a node and its elections, behind {@link Election} and {@link ElectionNode}. Each start, and each
+ * recovery from a failure such as an {@link OutOfMemoryError}, creates a new {@link Generation}; at most one runs at a
+ * time. A subclass knows the elections: {@link SingleElectionNode} has one, and {@link NamedElectionsNode} has many.
  *
  * <pre>{@code
  * NEW, STOPPED --start--> STARTING --> RUNNING <--> RECOVERING
@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * STARTING, RUNNING, RECOVERING --stop--> STOPPING --> STOPPED
  * }</pre>
  *
- * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application. Queries take it
- * too, because the threads of a generation call the application before its transition is complete.
+ * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
+ * Queries take it too, because the threads of a generation call the application before its transition is complete.
  */
 abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);
@@ -94,7 +94,10 @@ abstract class Node implements Generation.Owner {
     /** Opens the stores of the kernels, and lets the generation {@linkplain Generation#listen listen}. May block. */
     abstract void prepare(Generation next) throws StorageException, MeshException;
 
-    /** Starts the elections and the event loop of a prepared generation. Must not block, because the caller holds the monitor. */
+    /**
+     * Starts the elections and the event loop of a prepared generation. Must not block, because the caller holds the
+     * monitor.
+     */
     abstract void run(Generation next);
 
     /** Leaves one election, and waits until it has ended and its callbacks have run. */
@@ -129,7 +132,7 @@ abstract class Node implements Generation.Owner {
         boolean isLost = callbacks.stuckMillis() > STUCK_CALLBACK_MILLIS
                 && concerned.stream().anyMatch(each -> each.state.isApplicationBehind());
         return callbacks
-                .whyStuck()
+                .describeIfStuck()
                 .map(why -> (isLost ? Explanation.of(Explanation.CALLBACK_STUCK) : known).with("callbackStuck", why))
                 .orElse(known);
     }
@@ -184,7 +187,9 @@ abstract class Node implements Generation.Owner {
         }
     }
 
-    /** Opens and starts the next generation. Returns false, and leaves nothing open, if the node was stopped meanwhile. */
+    /**
+     * Opens and starts the next generation. Returns false, and leaves nothing open, if the node was stopped meanwhile.
+     */
     private boolean launch(boolean recovers) throws ElectionStartException {
         Generation next = new Generation(this, config(), callbacks);
         boolean runs = false;

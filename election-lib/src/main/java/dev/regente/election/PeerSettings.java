@@ -79,7 +79,10 @@ final class PeerSettings {
         return members.isEmpty() ? 1 : members.keySet().iterator().next();
     }
 
-    /** Returns the members as node {@code self} sees them: its own role and priority replace the listed ones, unless they are null. */
+    /**
+     * Returns the members as node {@code self} sees them: its own role and priority replace the listed ones, unless
+     * they are null.
+     */
     Roster createRoster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
         check(!isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
         check(

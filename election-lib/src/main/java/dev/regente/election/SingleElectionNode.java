@@ -39,7 +39,7 @@ final class SingleElectionNode extends Node {
     @Override
     void prepare(Generation next) throws StorageException, MeshException {
         ElectionDriver driver = election.createDriver(
-                Attachment.ELECTION, next.config.self(), next.storage.records(ElectionDriver.TERM_STORE));
+                Attachment.ELECTION, next.config.self(), next.storage.openRecordStore(ElectionDriver.TERM_STORE));
         next.drivers.add(driver);
         List<KernelSetup<?>> kernels = new ArrayList<>();
         for (Attachment<?> attachment : election.attachments) {

@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 
 /**
- * Ranks the nodes of a cluster for each name by rendezvous hashing (Thaler and Ravishankar, 1998): every node gets about the
- * same number of names. The names of a node that is down are spread evenly over the others, and no other name moves. The ranks
- * depend only on names and numbers: they are the same on all machines and in all versions.
+ * Ranks the nodes of a cluster for each name by rendezvous hashing (Thaler and Ravishankar, 1998): every node gets
+ * about the same number of names. The names of a node that is down are spread evenly over the others, and no other name
+ * moves. The ranks depend only on names and numbers: they are the same on all machines and in all versions.
  */
 public final class Spread {
     private Spread() {}

@@ -71,7 +71,7 @@ final class WarmUp {
         List<Election> nodes = new ArrayList<>();
         BlockingQueue<Integer> elected = new LinkedBlockingQueue<>();
         try {
-            String peers = LoopbackPorts.ephemeralPeers(NODES);
+            String peers = LoopbackPorts.findEphemeralPeers(NODES);
             for (int i = 0; i < NODES && isWanted.getAsBoolean(); i++) {
                 int index = i;
                 nodes.add(Election.builder(MeshConfig.WARM_UP)

@@ -67,7 +67,7 @@ class DuplicateNodeIT {
         await(() -> leader(first, second) % 3 != 0);
 
         Election stranger = start(3, "other", "127.0.0.1:0");
-        String strange = "n3=connected with an unknown disk";
+        String strange = "n3=connected with an unknown disk (a different data directory), so it cannot vote";
         await(() -> first.explain().toString().contains(strange)
                 && second.explain().toString().contains(strange));
         Election back = start(3, "n3", null);

@@ -64,7 +64,7 @@ class LiveProbeIT {
         assertThat(elected.await(5, TimeUnit.MINUTES)).isTrue();
         assertThat(live()).isEqualTo("200 2 elections are open");
 
-        node.node.requireGeneration().storage.row("duty").fileStore().close();
+        node.node.requireGeneration().storage.openRow("duty").fileStore().close();
         // the next term must be written to disk
         duty.stepDown(Duration.ZERO);
         assertThat(halted.await(5, TimeUnit.MINUTES)).isTrue();

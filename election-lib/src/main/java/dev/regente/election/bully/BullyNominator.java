@@ -17,13 +17,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as a
- * nominator: the highest live node campaigns, and tells lower ones not to.
+ * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as
+ * a nominator: the highest live node campaigns, and tells lower ones not to.
  *
- * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a pre-vote: a
- * node asks others to wait only if a majority would vote for it. And a higher node answers {@link Alive} ({@code OK} in
- * traces) only if its own pre-vote has reached a majority, else {@link Cannot}; one that answered Alive and did not become active
- * in time is skipped for a time that doubles.
+ * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a
+ * pre-vote: a node asks others to wait only if a majority would vote for it. And a higher node answers {@link Alive}
+ * ({@code OK} in traces) only if its own pre-vote has reached a majority, else {@link Cannot}; one that answered Alive
+ * and did not become active in time is skipped for a time that doubles.
  */
 public final class BullyNominator implements Nominator {
     private static final String PRECHECK = "PRECHECK";
@@ -31,7 +31,7 @@ public final class BullyNominator implements Nominator {
     private static final String COORDINATOR = "COORDINATOR";
 
     private enum Phase {
-        /** Nothing to do. */
+        /** No election is in progress on this node. */
         IDLE,
         /** Waiting for the pre-vote of a majority. */
         CHECKING,
@@ -94,7 +94,7 @@ public final class BullyNominator implements Nominator {
             }
         }
         enterPhase(Phase.ASKING);
-        answerAlive();
+        sendAliveToWaitingNodes();
         if (higher.isEmpty()) {
             startCampaign();
             return;
@@ -105,9 +105,10 @@ public final class BullyNominator implements Nominator {
     }
 
     /**
-     * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own pre-vote before
-     * it answers. If this node campaigned earlier, the two would ask for the same term and could defeat each other again and again.
-     * Without {@code staggers} the deadline is that of release 0.5.0, so that its recorded runs replay.
+     * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own
+     * pre-vote before it answers. If this node campaigned earlier, the two would ask for the same term and could defeat
+     * each other again and again. Without {@code staggers} the deadline is that of release 0.5.0, so that its recorded
+     * runs replay.
      */
     private long okDeadlineNanos() {
         boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();
@@ -116,7 +117,7 @@ public final class BullyNominator implements Nominator {
 
     private void startCampaign() {
         enterPhase(Phase.STANDING);
-        answerAlive();
+        sendAliveToWaitingNodes();
         confirmation.campaign();
     }
 
@@ -148,14 +149,14 @@ public final class BullyNominator implements Nominator {
     @Override
     public void stop() {
         enterPhase(Phase.IDLE);
-        answerCannot("leader-active");
+        sendCannotToWaitingNodes("leader-active");
         failedNominees.clear();
     }
 
     @Override
     public void campaignFailed() {
         enterPhase(Phase.IDLE);
-        answerCannot("campaign-failed");
+        sendCannotToWaitingNodes("campaign-failed");
     }
 
     // ------------------------------------------------------------------ events
@@ -190,7 +191,8 @@ public final class BullyNominator implements Nominator {
         enterPhase(Phase.WAITING);
         awaited = higher;
         long longest = node.settings().timeoutNanos() * 4 + node.settings().barrierNanos();
-        // The higher node may need this node's vote, which a node without a disk cannot give just after its start.
+        // The higher node may need this node's vote, which a node without a data directory cannot give just after its
+        // start.
         long ownWait = confirmation.waitAfterStartNanos();
         long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeNanos();
         node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));
@@ -214,22 +216,22 @@ public final class BullyNominator implements Nominator {
         }
         waitingNodes.put(from, new Asker(boot, round));
         if (confirmation.isCampaigning()) {
-            answerAlive();
+            sendAliveToWaitingNodes();
         } else if (phase == Phase.IDLE) {
             begin();
         } else if (phase != Phase.CHECKING) {
-            answerAlive();
+            sendAliveToWaitingNodes();
         }
     }
 
-    private void answerAlive() {
+    private void sendAliveToWaitingNodes() {
         long withinNanos =
                 confirmation.ownPreVoteAnswer().barredNanos() + node.deadlines().nomineeNanos();
         waitingNodes.forEach((each, asker) -> node.send(each, new Alive(asker.boot(), asker.round(), withinNanos)));
         waitingNodes.clear();
     }
 
-    private void answerCannot(String reason) {
+    private void sendCannotToWaitingNodes(String reason) {
         waitingNodes.forEach((each, asker) -> node.send(each, new Cannot(asker.boot(), asker.round(), reason)));
         waitingNodes.clear();
     }
@@ -239,7 +241,7 @@ public final class BullyNominator implements Nominator {
         switch (timer) {
             case PRECHECK -> {
                 enterPhase(Phase.IDLE);
-                answerCannot("no-quorum");
+                sendCannotToWaitingNodes("no-quorum");
                 preVote.giveUp();
             }
             case ANSWER -> {

@@ -18,8 +18,8 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.List;
 
 /**
- * Level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982), for comparison. A node that
- * finds no higher one alive leads at once; a node that starts, or hears a lower coordinator, holds an election.
+ * Level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982), for comparison. A node
+ * that finds no higher one alive leads at once; a node that starts, or hears a lower coordinator, holds an election.
  */
 public final class ClassicBully extends ClassicKernel {
     private static final String ANSWER = "ANSWER";
@@ -48,7 +48,7 @@ public final class ClassicBully extends ClassicKernel {
 
     private long round;
 
-    /** Creates a node. Does not use the safety level, the lease and the preemption policy of the settings. */
+    /** Creates a node. The safety level, the lease and the preemption policy in the settings are ignored. */
     public ClassicBully(ElectionSettings settings) {
         this(settings, null, First.WHEN_CONNECTED);
     }
@@ -100,7 +100,8 @@ public final class ClassicBully extends ClassicKernel {
         becomeLeader("nobody-higher-answered");
         for (NodeId node : roster.ids()) {
             if (roster.outranks(self, node)) {
-                send(node, new Heartbeat(0, host().now(), false, null)); // textbooks call it COORDINATOR
+                // Textbooks call this message COORDINATOR.
+                send(node, new Heartbeat(0, host().now(), false, null));
             }
         }
         startTimer(HEARTBEAT, heartbeatNanos);

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Decides whether this node may vote with its current disk (rule R13).
+ * Decides whether this node may vote with its current data directory, which is called its <i>disk</i> (rule R13).
  *
  * <p>A node with an empty disk cannot know how an earlier disk voted under its id. It therefore follows the leader, but
  * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens when a majority of the nodes is
@@ -28,23 +28,28 @@ import java.util.TreeSet;
  * <p>A disk that was restored from an older copy (a <i>returned</i> disk) may lack votes in the same way, and so may a
  * running node after a clone of it has taken part. Both go through the replacement without an operator, because the
  * disk is known to belong to this node.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
 
     /** Is notified when this node or a peer gains or loses its right to vote. */
     interface Listener {
-        /** This disk may vote from now on. Other nodes may have promised terms up to {@code promisedTerm}; 0 if none has. */
+        /**
+         * Called when this disk may vote from now on. Other nodes may have promised terms up to {@code promisedTerm}; 0
+         * if none has.
+         */
         void admitted(long promisedTerm);
 
-        /** Another disk has replaced that of this peer: votes and acknowledgements of the old one do not count any more. */
-        void diskReplaced(NodeId peer);
+        /** Called when a peer's disk was replaced. The votes and acknowledgements of the old disk no longer count. */
+        void onDiskReplaced(NodeId peer);
 
-        /** This peer has forgotten its votes and acknowledgements, which do not count any more. */
-        void votesForgotten(NodeId peer);
+        /** Called when a peer has forgotten its votes and acknowledgements, which do not count any more. */
+        void onVotesForgotten(NodeId peer);
 
-        /** This disk has no vote any more until it is admitted again. */
-        void lostVote();
+        /** Called when this disk loses its right to vote until it is admitted again. */
+        void onVoteLost();
     }
 
     private final LocalNode node;
@@ -58,7 +63,10 @@ final class Admission {
     private final TreeSet<NodeId> knowThisDisk = new TreeSet<>();
     /** The voters among {@link #knowThisDisk} that were new themselves. */
     private final TreeSet<NodeId> alsoNew = new TreeSet<>();
-    /** The nodes that formed the cluster together with this new one, and their identities. To them it still counts as new. */
+    /**
+     * The nodes that formed the cluster together with this new one, and their identities. To them it still counts as
+     * new.
+     */
     private final TreeMap<NodeId, Long> founders = new TreeMap<>();
     /** The voters that know another disk under this node's id. */
     private final TreeSet<NodeId> knowAnotherDisk = new TreeSet<>();
@@ -84,12 +92,12 @@ final class Admission {
         this.listener = listener;
     }
 
-    /** Whether this node may vote and acknowledge. */
+    /** Returns whether this node may vote and acknowledge. */
     boolean admitted() {
         return voter.record().disk().admitted() || !node.enforces(Rule.MUTE_WHEN_NEW);
     }
 
-    /** Whether this disk was restored from an older copy, and has not been admitted since. */
+    /** Returns whether this disk was restored from an older copy, and has not been admitted since. */
     boolean isReturned() {
         return voter.record().disk().returned();
     }
@@ -102,7 +110,7 @@ final class Admission {
      * Returns why this node may not vote, or null if it may. These texts appear in recorded runs and must not change;
      * {@code ExplanationSentences} matches them by pattern, and turns them into sentences for people.
      */
-    String whyMute() {
+    String findNonVotingReason() {
         NodeId shownBy = voter.record().conflicts().staleBy();
         if (shownBy != null) {
             return "its disk is stale: it was old or empty at a start, and " + shownBy + " has later members. Only this"
@@ -114,18 +122,19 @@ final class Admission {
         }
         if (replacing && awaitsMembers()) {
             return "replaces a lost disk, and its peers list it as " + (node.votes() ? "the only voter" : "an observer")
-                    + ": waits for a call of a member; if none comes, give the present members as its peers. A cluster of one node starts with an empty directory, without replace";
+                    + ": waits for a call of a member; if none comes, give the present members as its peers. A "
+                    + "cluster of one node starts with an empty directory, without replace";
         }
         if (!isNonVoting()) {
             return null;
         }
         if (isReturned()) {
-            TreeSet<NodeId> silent = new TreeSet<>(otherVotersExcept(accepted.keySet()));
+            TreeSet<NodeId> silent = new TreeSet<>(listOtherVotersExcept(accepted.keySet()));
             return "its data directory returned from a copy and may be older than what it has promised: waits for the"
                     + " records of " + silent + "; if one of them is lost for good, replace that node";
         }
         if (replacing) {
-            TreeSet<NodeId> silent = new TreeSet<>(otherVotersExcept(accepted.keySet()));
+            TreeSet<NodeId> silent = new TreeSet<>(listOtherVotersExcept(accepted.keySet()));
             String waits = "replaces a lost disk: waits for the records of " + silent;
             if (alsoLost.containsAll(silent)) {
                 return waits
@@ -142,7 +151,7 @@ final class Admission {
             return "another disk was node " + node.self().number() + " before (known to " + knowAnotherDisk
                     + "): run node replace";
         }
-        return "a new disk: waits to hear whether " + new TreeSet<>(otherVotersExcept(knowThisDisk))
+        return "a new disk: waits to hear whether " + new TreeSet<>(listOtherVotersExcept(knowThisDisk))
                 + " knew another one";
     }
 
@@ -152,8 +161,8 @@ final class Admission {
     }
 
     /**
-     * Whether this node must first learn the members from a running node, because its settings list no voter that could
-     * accept its disk.
+     * Returns whether this node must first learn the members from a running node, because its settings list no voter
+     * that could accept its disk.
      */
     private boolean awaitsMembers() {
         if (node.votes()) {
@@ -162,7 +171,7 @@ final class Admission {
         return voter.record().configuration() == null && !follower.isFollowing();
     }
 
-    private List<NodeId> otherVotersExcept(Collection<NodeId> nodes) {
+    private List<NodeId> listOtherVotersExcept(Collection<NodeId> nodes) {
         return node.otherVoters().stream().filter(each -> !nodes.contains(each)).toList();
     }
 
@@ -172,7 +181,7 @@ final class Admission {
             requestReplacement();
         }
         if (isReturned()) {
-            node.explain(Explanation.NON_VOTING, "reason", whyMute());
+            node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
             replaceIfAccepted();
         }
         admitIfKnown();
@@ -180,7 +189,7 @@ final class Admission {
     }
 
     /** Continues a replacement with the members that this node has just learned of. */
-    void membersChanged() {
+    void onMembersChanged() {
         // The two flags differ when an observer with a replaced or restored disk turns out to be a voter.
         if (isNonVoting() && replacing != voter.record().disk().replacing()) {
             replace(forced);
@@ -198,10 +207,10 @@ final class Admission {
         if (!admitted()) {
             if (replacing) {
                 requestReplacement();
-                // the voter that has not answered may have been removed
+                // Check again, because the voter that has not answered may have been removed from the cluster.
                 replaceIfAccepted();
             } else {
-                otherVotersExcept(knowThisDisk).forEach(this::sendGreeting);
+                listOtherVotersExcept(knowThisDisk).forEach(this::sendGreeting);
             }
             scheduleRetry();
         }
@@ -229,7 +238,7 @@ final class Admission {
 
     private void sendGreeting(NodeId peer, boolean wantsAnswer) {
         boolean follows = follower.isFollowing();
-        long known = voter.record().disk().peers().identity(peer);
+        long known = voter.record().disk().peers().findIdentity(peer);
         boolean isNew = (isNonVoting() && !isReturned()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
         node.send(
                 peer,
@@ -255,7 +264,7 @@ final class Admission {
             }
             admitIfKnown();
         } else if (knowAnotherDisk.add(from)) {
-            node.explain(Explanation.NON_VOTING, "reason", whyMute());
+            node.explain(Explanation.NON_VOTING, "reason", findNonVotingReason());
             if (node.settings().keepsNothing() && greeting.knownIdentity() < 0) {
                 // The peer knows an earlier process of this node that had no disk, so no operator is needed.
                 replace(false);
@@ -268,7 +277,7 @@ final class Admission {
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
         if (isNonVoting() && !isReturned() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
-                alsoNew.forEach(each -> founders.put(each, peers.identity(each)));
+                alsoNew.forEach(each -> founders.put(each, peers.findIdentity(each)));
             }
             if (voter.isCopy()) {
                 // The copy was made before the first vote, but the original disk may have voted since.
@@ -308,15 +317,15 @@ final class Admission {
         }
         replacing = true;
         forced = force;
-        voter.replace();
+        voter.markReplacing();
         requestReplacement();
         scheduleRetry();
         replaceIfAccepted();
     }
 
     private void requestReplacement() {
-        // sent once the record on disk says that this disk replaces a lost one
-        otherVotersExcept(accepted.keySet()).forEach(each -> outbox.send(each, new ReplaceRequest()));
+        // The outbox sends these requests only once the durable record says that this disk replaces a lost one.
+        listOtherVotersExcept(accepted.keySet()).forEach(each -> outbox.send(each, new ReplaceRequest()));
     }
 
     /**
@@ -324,7 +333,7 @@ final class Admission {
      * missed the replacement if its own disk was restored, or if it knows the peer only from the configuration.
      */
     void learnDiskOf(NodeId from, long identity, ReplaceAccepted answer) {
-        Long known = peers.identity(from);
+        Long known = peers.findIdentity(from);
         boolean isForThisDisk = answer.toIdentity() == node.identity() && answer.toBoot() == node.boot();
         if (!replacing || !isForThisDisk || known == null || known == identity) {
             return;
@@ -360,7 +369,7 @@ final class Admission {
     /** Stops voting until this node has learned its own votes, because a peer has shown that this disk is outdated. */
     private void handleRestoredDisk(NodeId toldBy) {
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
-        listener.lostVote();
+        listener.onVoteLost();
         requestOwnVotes();
     }
 
@@ -382,19 +391,19 @@ final class Admission {
     boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
         // A peer of release 0.5.0 or earlier sends no boot number.
         boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.votes() && admitted();
-        if (refusal.toBoot() != node.boot() || (refusal.usedBoot() == 0 && !isReturned)) {
+        if (refusal.toBoot() != node.boot() || (refusal.parseUsedBoot() == 0 && !isReturned)) {
             return false;
         }
-        giveUpVote(from, refusal.usedBoot());
+        giveUpVote(from, refusal.parseUsedBoot());
         return true;
     }
 
     /** Stops voting, and continues like a restored disk, with a boot number above {@code usedBoot}. */
     private void giveUpVote(NodeId toldBy, int usedBoot) {
-        listener.lostVote();
+        listener.onVoteLost();
         voter.markSuperseded(usedBoot);
         node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
-        // the other process may have voted after these answers were given
+        // The other process may have voted after these answers were given.
         accepted.clear();
         alsoLost.clear();
         forced &= !isReturned();
@@ -433,33 +442,36 @@ final class Admission {
     }
 
     /**
-     * Whether the received records cover every term in which a node has led or may still win. Each such term has the
-     * votes of a majority. So if all voters that have not accepted have lost their disks, those that have accepted must
-     * include a member of every majority. Nodes without disks skip this check: they are allowed to reuse the token of
-     * an earlier leader.
+     * Returns whether the received records cover every term in which a node has led or may still win. Each such term
+     * has the votes of a majority. So if all voters that have not accepted have lost their disks, those that have
+     * accepted must include a member of every majority. Nodes without disks skip this check: they are allowed to reuse
+     * the token of an earlier leader.
      */
     private boolean knowsEveryTerm() {
         int voters = node.otherVoters().size() + 1;
         if (accepted.keySet().containsAll(node.otherVoters())) {
             return true;
         }
-        return alsoLost.containsAll(otherVotersExcept(accepted.keySet()))
+        return alsoLost.containsAll(listOtherVotersExcept(accepted.keySet()))
                 && (node.settings().keepsNothing() || accepted.size() + node.quorum() > voters);
     }
 
     void replacePeer(NodeId peer, long identity) {
         peers.replace(peer, identity);
-        listener.diskReplaced(peer);
+        listener.onDiskReplaced(peer);
     }
 
-    /** Handles the request of a node whose disk was lost as well. This node is new, so it has not relied on the old disk. */
+    /**
+     * Handles the request of a node whose disk was lost as well. This node is new, so it has not relied on the old
+     * disk.
+     */
     void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
         if (isNewDisk) {
             replacePeer(from, identity);
         }
         accepted.remove(from);
         if (alsoLost.add(from) && replacing) {
-            // the other node must know this disk before either of them can be admitted
+            // The other node must know this disk before either of them can be admitted.
             outbox.send(from, new ReplaceRequest());
         }
         replaceIfAccepted();
@@ -467,6 +479,7 @@ final class Admission {
 
     // ------------------------------------------------------------------ state
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         state.nodes("knownTo", knowThisDisk);
         state.nodes("newToo", alsoNew);
@@ -476,7 +489,7 @@ final class Admission {
         forced = state.flag("forced", forced);
         longestLeaseNanos = state.number("longestLeaseNanos", longestLeaseNanos);
         state.byNode("accepted", "accepted", "term", accepted);
-        // saved only if it is not empty, so that recorded runs keep their fingerprints
+        // This field is saved only if it is not empty, so that recorded runs keep their fingerprints.
         if (state.optional("lostToo", !alsoLost.isEmpty())) {
             state.nodes("lostToo", alsoLost);
         } else {

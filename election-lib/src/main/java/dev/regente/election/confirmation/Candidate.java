@@ -17,6 +17,8 @@ import java.util.TreeSet;
  *
  * <p>A voter that still supports the previous leader has a <i>barrier</i> (see {@link Voter}). A barrier, here or at
  * another voter, only delays a vote, so the campaign waits for it to end instead of failing.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Candidate {
     /** The timer that ends the campaign, or the wait for acknowledgements after it. */
@@ -28,7 +30,9 @@ final class Candidate {
     private final Voter voter;
 
     private long highestTerm;
-    /** The last leader's resignation, or null; sent with pre-votes and VOTEs. Null once there is a leader. */
+    /**
+     * The last leader's resignation, which is sent with pre-votes and vote requests. It is null once there is a leader.
+     */
     private Release release;
 
     /** The term of the campaign, 0 if none runs. */
@@ -63,7 +67,7 @@ final class Candidate {
         release = lastRelease;
     }
 
-    /** Whether a campaign runs, or waits for this node's own barrier. */
+    /** Returns whether a campaign runs, or waits for this node's own barrier. */
     boolean isCampaigning() {
         return term > 0 || waitingForBarrier;
     }
@@ -73,19 +77,19 @@ final class Candidate {
     }
 
     /**
-     * Starts a campaign. If a barrier still protects another leader here, only starts a timer for its end, which calls this
-     * method again.
+     * Starts a campaign. If a barrier still protects another leader here, only starts a timer for its end, which calls
+     * this method again.
      *
-     * @param leadTerm the last term that this node has won. The new term is above it, above this node's own vote, and above
-     *     all terms that were seen
+     * @param leadTerm the last term that this node has won. The new term is above it, above this node's own vote, and
+     *     above all terms that were seen
      */
     void start(long leadTerm) {
         end();
         voter.applyRelease(release);
-        long barred = voter.barredForOwnCampaign();
+        long barred = voter.barredNanosForOwnCampaign();
         if (barred > 0) {
             waitingForBarrier = true;
-            node.host().explain(voter.withBarrier(Explanation.of("waits-for-barrier"), barred));
+            node.host().explain(voter.addBarrierDetails(Explanation.of("waits-for-barrier"), barred));
             node.startTimer(VOTE_AGAIN, barred);
             node.startTimer(DEADLINE, barred + node.settings().timeoutNanos());
             return;
@@ -106,8 +110,8 @@ final class Candidate {
     }
 
     /** Requests the other votes once this node's own vote is durable. No other node may learn of the term earlier. */
-    void ownVoteDurable(long promised) {
-        node.deadlines().voted(promised);
+    void onOwnVoteDurable(long promised) {
+        node.deadlines().recordVoteAnswer(promised);
         if (term > 0 && term == promised && !votesRequested) {
             grantedBy.add(node.self());
             requestVotes();
@@ -137,15 +141,15 @@ final class Candidate {
         if (term == 0 || !votesRequested) {
             return;
         }
-        // barriers end one after the other. Asking all voters at each end would repeat requests whose answers are on
-        // their way
+        // Barriers end one after the other. Asking all voters each time would repeat requests whose answers are still
+        // on their way.
         boolean onlyFreed = node.settings().staggers()
                 && barredUntilNanos.values().stream().anyMatch(until -> until - node.now() <= 0);
         for (NodeId each : node.otherVoters()) {
             Long until = barredUntilNanos.get(each);
             boolean isDue = until == null ? !onlyFreed : until - node.now() <= 0;
             if (isDue && !grantedBy.contains(each) && !refusedBy.contains(each)) {
-                // a voter whose barrier still runs reports it again
+                // A voter whose barrier still runs reports it again.
                 barredUntilNanos.remove(each);
                 node.send(each, new Vote(term, release));
             }
@@ -154,41 +158,45 @@ final class Candidate {
     }
 
     void addGrant(NodeId from, long grantedTerm) {
-        node.deadlines().voted(grantedTerm);
+        node.deadlines().recordVoteAnswer(grantedTerm);
         if (term > 0 && grantedTerm == term) {
             grantedBy.add(from);
             barredUntilNanos.remove(from);
         }
     }
 
-    /** The voters that granted their vote, this node included. Only those whose identity is on disk may be counted (R13). */
+    /**
+     * Returns the voters that granted their vote, this node included. Only those whose identity is on disk may be
+     * counted (R13).
+     */
     Collection<NodeId> grantedBy() {
         return grantedBy;
     }
 
     /**
-     * R1: whether this node's own vote is durable. Votes that a resigning leader has requested for this node count only
-     * then.
+     * Returns whether this node's own vote is durable (rule R1). Votes that a resigning leader has requested for this
+     * node count only then.
      */
     boolean canCountVotes() {
         return term > 0 && votesRequested;
     }
 
-    /** R13: discards the vote of a peer whose disk was replaced. */
+    /** Discards the vote of a peer whose disk was replaced (rule R13). */
     void discardVote(NodeId id) {
         grantedBy.remove(id);
     }
 
     /** Counts a refusal. Returns whether the other voters can no longer form a majority. */
     boolean handleRefusal(NodeId from, VoteRefused refusal) {
-        node.deadlines().voted(refusal.term());
+        node.deadlines().recordVoteAnswer(refusal.term());
         if (term == 0 || refusal.term() != term || grantedBy.contains(from)) {
             return false;
         }
         if (refusal.barredNanos() > 0 && !refusedBy.contains(from)) {
-            // the answer took a while to arrive, so waiting for the whole time from now on is never too short
+            // The answer took some time to arrive, so waiting for the whole reported time from now on is always enough.
             barredUntilNanos.put(from, node.now() + refusal.barredNanos());
-            // wait for barriers, but not for ever: a healthy leader renews them, and only a new pre-vote shows that
+            // Wait for barriers only for a limited time, because a healthy leader keeps renewing them, and only a new
+            // pre-vote would reveal that leader.
             long wanted = refusal.barredNanos() + node.deadlines().campaignNanos();
             long latest = startedNanos
                     + node.settings().barrierNanos()
@@ -203,8 +211,8 @@ final class Candidate {
     }
 
     /**
-     * Whether this node and the voters that may still grant their vote are a majority. Disconnected voters are not
-     * counted, because they are unlikely to answer.
+     * Returns whether this node and the voters that may still grant their vote are a majority. Disconnected voters are
+     * not counted, because they are unlikely to answer.
      */
     private boolean canStillWin() {
         int votes = 1;
@@ -226,6 +234,7 @@ final class Candidate {
         node.stopTimer(DEADLINE);
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         term = state.number("term", term);
         startedNanos = state.number("startedNanos", startedNanos);
@@ -236,13 +245,13 @@ final class Candidate {
         state.byNode("barred", "barred", "untilNanos", barredUntilNanos);
     }
 
-    void observedFields(StateFields state) {
+    void saveOrRestoreObserved(StateFields state) {
         highestTerm = state.number("highestTerm", highestTerm);
-        release = release(state, release);
+        release = saveOrRestoreRelease(state, release);
     }
 
     /** Saves or restores a release, or null, as two fields. */
-    static Release release(StateFields state, Release release) {
+    static Release saveOrRestoreRelease(StateFields state, Release release) {
         NodeId leader = state.node("releaseLeader", release == null ? null : release.leader());
         long leadTerm = state.number("releaseTerm", release == null ? 0 : release.term());
         return leader == null ? null : new Release(leader, leadTerm);

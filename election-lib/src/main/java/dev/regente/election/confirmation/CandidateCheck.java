@@ -6,7 +6,10 @@ import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.LocalNode;
 
-/** Decides whether this node may be a candidate, based on its role, its disk and the application's requests. */
+/**
+ * Decides whether this node may be a candidate, based on its role, the state of its data directory and the
+ * application's requests.
+ */
 final class CandidateCheck {
     private final LocalNode node;
     private final Voter voter;
@@ -22,17 +25,17 @@ final class CandidateCheck {
         this.admission = admission;
     }
 
-    /** Why this voter is non-voting (R13), or null if it may vote or is not a voter. */
-    String whyMute() {
-        return admission.whyMute();
+    /** Returns why this voter may not vote at the moment, or null if it may vote or is not a voter. */
+    String findNonVotingReason() {
+        return admission.findNonVotingReason();
     }
 
-    /** Asks a node for its greeting. */
+    /** Asks a peer to send its greeting, which is the first message on a connection. */
     void requestGreeting(NodeId peer) {
         admission.requestGreeting(peer);
     }
 
-    /** Why this node may not lead, or null if it may. */
+    /** Returns why this node may not lead, or null if it may. */
     String whyIneligible() {
         Roster.Role role = node.roster().member(node.self()).role();
         if (role != Roster.Role.VOTER) {
@@ -44,7 +47,7 @@ final class CandidateCheck {
         if (steppedDown) {
             return "stepped-down";
         }
-        String mute = whyMute();
+        String mute = findNonVotingReason();
         if (mute != null) {
             return mute;
         }
@@ -65,6 +68,7 @@ final class CandidateCheck {
         steppedDown = value;
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         eligible = state.flag("eligible", eligible);
         applicationReason = state.text("whyIneligible", applicationReason);

@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The durable results of meeting nodes whose membership history conflicts with this node's (rule R15).
  *
- * @param staleBy the node that has shown that this disk is stale; null if none has
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ *
+ * @param staleBy the node that has shown that this node's data directory (its <i>disk</i>) is outdated; null if none
+ *     has
  * @param earlierDisks the identities of the disks that belong to the cluster from before a restore
  */
 public record Conflicts(@Nullable NodeId staleBy, List<Long> earlierDisks) {

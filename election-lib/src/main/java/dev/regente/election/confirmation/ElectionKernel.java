@@ -30,7 +30,10 @@ import org.jspecify.annotations.Nullable;
  * The node follows a leader until it suspects that the leader has failed. Its {@link Nominator} then finds the next
  * candidate, which needs the votes and acknowledgements of a majority.
  *
- * <p>This class only dispatches events. The package description lists the classes that handle them.
+ * <p>This class only dispatches events. A <i>disk</i> is a node's data directory. The package description lists the
+ * classes that handle them.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The explanation key for a running node that finds that its disk may lack votes that were given under its id. */
@@ -87,40 +90,43 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         }
 
         @Override
-        public void diskReplaced(NodeId peer) {
+        public void onDiskReplaced(NodeId peer) {
             roles.discardVotes(peer);
             roles.nominator.diskReplaced(peer);
         }
 
         @Override
-        public void votesForgotten(NodeId peer) {
+        public void onVotesForgotten(NodeId peer) {
             roles.discardVotes(peer);
         }
 
         @Override
-        public void lostVote() {
+        public void onVoteLost() {
             roles.resign(Reason.SUPERSEDED);
         }
     }
 
     // ------------------------------------------------------------------ queries
 
-    /** The token that this node holds, 0 if none. Holding it does not mean leading at this moment: see {@link #isLeader}. */
+    /**
+     * Returns the token that this node holds, 0 if none. Holding it does not mean leading at this moment: see {@link
+     * #isLeader}.
+     */
     public long token() {
         return roles.leader.token();
     }
 
-    /** R6: whether this node leads at this moment of its own clock. */
+    /** Returns whether this node leads at this moment of its own clock (rule R6). */
     public boolean isLeader(long nowNanos) {
         return roles.leader.isLeader(nowNanos);
     }
 
-    /** The leader that this node knows, itself included, or null. */
+    /** Returns the leader that this node knows, itself included, or null. */
     public NodeId leader() {
         return follower.knownLeader();
     }
 
-    /** The highest term in which this voter has acknowledged a leader, as far as this process knows. */
+    /** Returns the highest term in which this voter has acknowledged a leader, as far as this process knows. */
     public long acknowledgedTerm() {
         return voter.ackedTerm();
     }
@@ -130,63 +136,66 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.record();
     }
 
-    /** Whether a write has failed. This node then gives no vote until it is restarted (R1). */
+    /** Returns whether a write has failed. This node then gives no vote until it is restarted (R1). */
     public boolean hasStorageFailed() {
         return voter.hasWriteFailed();
     }
 
-    /** Whether this disk may vote: see rule R13. */
+    /** Returns whether this disk may vote: see rule R13. */
     public boolean admitted() {
         return admission.admitted();
     }
 
-    /** Why this voter is non-voting (R13), or null if it may vote or is not a voter. */
+    /** Returns why this voter is non-voting (R13), or null if it may vote or is not a voter. */
     public String whyMute() {
-        return node.started() ? admission.whyMute() : null;
+        return node.started() ? admission.findNonVotingReason() : null;
     }
 
-    /** Why this node may not be a candidate, or null if it may. */
+    /** Returns why this node may not be a candidate, or null if it may. */
     public String whyIneligible() {
         return eligibility.whyIneligible();
     }
 
     /**
-     * The identity of the disk of this peer whose messages are accepted here (R13); 0 if none is known yet, or if this node or
-     * the peer does not vote.
+     * Returns the identity of the disk of this peer whose messages are accepted here (R13); 0 if none is known yet, or
+     * if this node or the peer does not vote.
      */
     public long knownIdentity(NodeId peer) {
-        Long known = node.votes() && node.roster().votes(peer) ? peers.identity(peer) : null;
+        Long known = node.votes() && node.roster().votes(peer) ? peers.findIdentity(peer) : null;
         return known == null ? 0 : known;
     }
 
-    /** The members since the last change; null if there was none. */
+    /** Returns the members since the last change; null if there was none. */
     public @Nullable Configuration configuration() {
         return roles.members.current();
     }
 
-    /** The voters that must store the present members before the leader can change them again; empty if a majority has. */
+    /**
+     * Returns the voters that must store the present members before the leader can change them again; empty if a
+     * majority has.
+     */
     public Set<NodeId> awaitedForChange() {
-        return roles.members.awaited();
+        return roles.members.findAwaitedVoters();
     }
 
-    /** Whether this voter has acknowledged this leader within the timeout. */
+    /** Returns whether this voter has acknowledged this leader within the timeout. */
     public boolean isAcknowledgedBy(NodeId peer, long nowNanos) {
         return roles.leader.hasRecentAck(peer, nowNanos);
     }
 
-    /** The identity of the disk that is known under this id, also of a node without a vote; 0 if none is. */
+    /** Returns the identity of the disk that is known under this id, also of a node without a vote; 0 if none is. */
     public long knownDisk(NodeId peer) {
-        return voter.record().disk().peers().identity(peer);
+        return voter.record().disk().peers().findIdentity(peer);
     }
 
-    /** Whether this disk is stale, so that the node takes no part any more (R15). */
+    /** Returns whether this disk is stale, so that the node has left the election (R15). */
     public boolean isStale() {
         return historyCheck.isStale();
     }
 
     /**
-     * Whether this peer is ignored because the membership histories conflict (R15), or because a clone has superseded
-     * its process (R13). Other kernels on this node must then not exchange messages with it either.
+     * Returns whether this peer is ignored because the membership histories conflict (R15), or because a clone has
+     * superseded its process (R13). Other kernels on this node must then not exchange messages with it either.
      */
     public boolean ignores(NodeId peer) {
         return historyCheck.ignores(peer) || peers.processes.isSuperseded(peer);
@@ -200,7 +209,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (roles.members.isRemoved() && !historyCheck.isStale()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
-        String mute = admission.whyMute();
+        String mute = admission.findNonVotingReason();
         long waitNanos = voter.waitAfterStartNanos(nowNanos);
         if (mute == null && waitNanos > 0) {
             mute = "it has no disk, so it waits one lease after its start: " + LocalNode.millis(waitNanos) + " ms more";
@@ -252,9 +261,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         }
         node.beginEvent(host);
         event.dispatch(this, host);
-        // one step may make the next one ready: the winner's own acknowledgement may activate its term, which sends
-        // heartbeats
-        for (Outbox.Next step = outbox.nextReady(); step != null; step = outbox.nextReady()) {
+        // One step may make the next one ready. For example, the winner's own acknowledgement may activate its term,
+        // which sends heartbeats.
+        for (Outbox.Next step = outbox.pollReady(); step != null; step = outbox.pollReady()) {
             perform(step);
         }
     }
@@ -280,8 +289,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     @Override
     public void durable(long ticket, Host<ElectionMessage> host) {
-        roles.members.durable(ticket);
-        outbox.durable(ticket).forEach(this::perform);
+        roles.members.onDurable(ticket);
+        outbox.onDurable(ticket).forEach(this::perform);
         if (node.started()) {
             roles.countVotes();
             roles.countAcks();
@@ -302,7 +311,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case REPLACED -> node.publish(new ElectionNotice.ReplaceEnded(true, "takes the place of the lost disk"));
             case UP_TO_DATE -> node.publish(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
             case VOTES -> {
-                roles.candidate.ownVoteDurable(step.term());
+                roles.candidate.onOwnVoteDurable(step.term());
                 roles.countVotes();
             }
             case OWN_ACK -> roles.handleAck(node.self(), step.term(), step.stampNanos());
@@ -317,7 +326,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             return;
         }
         voter.stopVoting();
-        roles.storageFailed();
+        roles.onStorageFailure();
         node.publish(new ElectionNotice.Halted("the term record cannot be written: " + reason));
     }
 
@@ -327,11 +336,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         historyCheck.forget(peer);
         if (node.started()) {
             messages.sendGreeting(peer);
-            roles.peerConnected();
+            roles.onPeerConnected();
         }
     }
 
-    /** A closed connection is only a hint: the pre-vote starts early, but no barrier ends. */
+    /**
+     * Handles a closed connection. This is only a hint of a failure, so the pre-vote starts early, but the voter still
+     * honours the leader's lease.
+     */
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
@@ -352,22 +364,22 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         switch (timer) {
             case Admission.RETRY -> admission.retry();
             case Follower.START_GRACE -> roles.endStartGrace("nobody-answered");
-            case Follower.LEADER_SILENT -> roles.leaderTimedOut();
+            case Follower.LEADER_SILENT -> roles.onLeaderTimeout();
             case RoleChanges.RETRY -> roles.startNomination();
-            case Stagger.TURN -> roles.takeTurn();
+            case Stagger.TURN -> roles.startPostponedNomination();
             case RoleChanges.STABLE -> roles.resetBackOff();
             case STEP_DOWN_END -> {
                 eligibility.setSteppedDown(false);
                 roles.startNomination();
             }
-            case LeadershipTransfers.DRAIN -> transfers.drainTimedOut();
+            case LeadershipTransfers.DRAIN -> transfers.onConsentTimeout();
             case Leader.HEARTBEAT -> roles.sendHeartbeats();
             case Leader.AT_RISK -> roles.leader.warnOfLeadEnd();
-            case Leader.LEAD_END -> roles.leadExpired();
+            case Leader.LEAD_END -> roles.onLeaseTimer();
             case Candidate.VOTE_AGAIN -> roles.continueCampaign();
-            case Candidate.DEADLINE -> roles.campaignTimedOut();
-            case PreferredLeaderTakeover.HOLD_DOWN -> roles.takeover.holdDownEnded(eligibility.whyIneligible());
-            case PreferredLeaderTakeover.PROBE -> roles.takeover.probeEnded();
+            case Candidate.DEADLINE -> roles.onCampaignTimeout();
+            case PreferredLeaderTakeover.HOLD_DOWN -> roles.takeover.onHoldDownEnded(eligibility.whyIneligible());
+            case PreferredLeaderTakeover.PROBE -> roles.takeover.onProbeTimeout();
             default -> roles.nominator.timerFired(timer);
         }
     }
@@ -379,7 +391,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (ask instanceof ElectionAsk.HandOff handOff) {
             transfers.handOffOnRequest(handOff.target());
         } else if (ask instanceof ElectionAsk.OfferHandOff) {
-            transfers.offer();
+            transfers.offerToBestFollower();
         } else if (ask instanceof ElectionAsk.DeclineHandOff declined) {
             transfers.decline(declined.target(), declined.reason());
         } else if (ask instanceof ElectionAsk.StepDown stepDown) {
@@ -401,14 +413,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.Learn learn) {
             updateMember(learn.peer());
         } else if (ask instanceof ElectionAsk.ChangeMembers change) {
-            String refused = roles.members.change(change.members());
+            String refused = roles.members.startChange(change.members());
             node.publish(new ElectionNotice.ChangeEnded(refused == null ? "" : refused));
         } else if (ask instanceof ElectionAsk.TellMembers tell) {
             if (node.started() && !historyCheck.isStale()) {
-                roles.members.tell(tell.peer());
+                roles.members.sendConfiguration(tell.peer());
             }
         } else if (ask instanceof ElectionAsk.Session session) {
-            peers.processes.connected(session.peer(), session.number());
+            peers.processes.onConnected(session.peer(), session.number());
         } else if (ask instanceof ElectionAsk.CloneIsRunning clone) {
             admission.handleRunningClone(clone.toldBy());
         } else if (ask instanceof ElectionAsk.DiskProblem problem) {
@@ -444,12 +456,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /**
      * Handles a period in which this node's clock was stopped, as in a suspended machine. The lease has ended earlier
-     * than the clock shows, and the send stamps of pending heartbeats are wrong. Barriers and quarantines only last
-     * longer, which is safe.
+     * than the clock shows, and the send stamps of pending heartbeats are wrong. The periods in which this voter
+     * refuses other candidates only last longer, which is safe.
      */
     private void handleClockGap(long nanos) {
         node.explain("clock-gap", "millis", LocalNode.millis(nanos), "led", roles.leader.holdsToken());
-        if (node.settings().leased() && roles.leader.isSendingHeartbeats()) {
+        if (node.settings().isLeased() && roles.leader.isSendingHeartbeats()) {
             roles.resign(Reason.CLOCK_GAP);
         }
     }
@@ -480,6 +492,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         StateFields.restore(state, this::fields);
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     private void fields(StateFields state) {
         node.fields(state);
         closed = state.flag("closed", closed);
@@ -489,7 +502,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("handOffs", transfers::fields);
         roles.fields(state);
         historyCheck.fields(state);
-        // saved only after a change, so that recorded runs keep their fingerprints
+        // This field is saved only after a change, so that recorded runs keep their fingerprints.
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::fields);
         } else {

@@ -11,8 +11,9 @@ import java.util.TreeMap;
  * records the leaderships that it sees, and the current leader decides. So a preferred leader gains nothing by
  * restarting and forgetting its history.
  *
- * <p>A leadership shorter than half the hold-down doubles its holder's wait, up to sixteen-fold. One doubling is undone
- * by a longer leadership, or when sixteen such waits pass without a short one.
+ * <p>A leadership shorter than half the hold-down (the time that a node must follow before it may take over) doubles
+ * its holder's wait, up to sixteen-fold. One doubling is undone by a longer leadership, or when sixteen such waits pass
+ * without a short one.
  */
 final class FlapDamping {
     private static final int MAX_DOUBLINGS = 4;
@@ -47,26 +48,26 @@ final class FlapDamping {
         if (leader == null || leader.equals(node.self())) {
             return;
         }
-        int before = doublings(leader);
-        int after = lastHeardNanos - leadStartNanos < holdDown() / 2
+        int before = countDoublings(leader);
+        int after = lastHeardNanos - leadStartNanos < holdDownNanos() / 2
                 ? Math.min(MAX_DOUBLINGS, before + 1)
                 : Math.max(0, before - 1);
         history.put(leader, new Past(after, node.now()));
     }
 
-    private int doublings(NodeId id) {
+    private int countDoublings(NodeId id) {
         Past seen = history.getOrDefault(id, new Past(0, 0));
         int remaining = seen.doublings();
         long calmNanos = node.now() - seen.sinceNanos();
-        while (remaining > 0 && calmNanos >= CALM_WAITS * (holdDown() << remaining)) {
-            calmNanos -= CALM_WAITS * (holdDown() << remaining);
+        while (remaining > 0 && calmNanos >= CALM_WAITS * (holdDownNanos() << remaining)) {
+            calmNanos -= CALM_WAITS * (holdDownNanos() << remaining);
             remaining--;
         }
         return remaining;
     }
 
-    /** How long a node must have followed before it may ask for the leadership, by this node's policy. */
-    private long holdDown() {
+    /** Returns how long a node must have followed before it may ask for the leadership, by this node's policy. */
+    private long holdDownNanos() {
         PreemptionPolicy policy = node.settings().preemption();
         return policy.kind() == PreemptionPolicy.Kind.AFTER_STABLE
                 ? policy.holdDownNanos()
@@ -74,17 +75,19 @@ final class FlapDamping {
     }
 
     /**
-     * How much longer another node that asks for the leadership has to wait, if this node leads.
+     * Returns how much longer another node that asks for the leadership has to wait, if this node leads.
      *
      * @param followedNanos how long the other node has followed without a break
      * @param ledNanos how long this node has led
      */
     long remainingWaitNanos(NodeId candidate, long followedNanos, long ledNanos) {
-        // nine tenths are enough: the other node has its own clock, and counts from the heartbeat, not from its answer
-        long requiredNanos = (holdDown() << doublings(candidate)) / 10 * 9;
-        return Math.max(0, Math.max(requiredNanos - followedNanos, holdDown() / 2 - ledNanos));
+        // Require only nine tenths of the wait, because the other node has its own clock and starts counting when it
+        // receives a heartbeat, which is before its answer arrives here.
+        long requiredNanos = (holdDownNanos() << countDoublings(candidate)) / 10 * 9;
+        return Math.max(0, Math.max(requiredNanos - followedNanos, holdDownNanos() / 2 - ledNanos));
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         leader = state.node("leader", leader);
         leadStartNanos = state.number("firstNanos", leadStartNanos);

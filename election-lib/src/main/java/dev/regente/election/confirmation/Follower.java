@@ -12,7 +12,9 @@ import java.util.TreeSet;
 public final class Follower {
     /** The timer that fires when no heartbeat has arrived for the timeout. */
     public static final String LEADER_SILENT = "LEADER-SILENT";
-    /** The timer that ends the wait for greetings after a start. */
+    /**
+     * The timer that ends the initial wait for the peers' first messages (greetings), which reveal an existing leader.
+     */
     static final String START_GRACE = "START-GRACE";
 
     private final LocalNode node;
@@ -21,7 +23,10 @@ public final class Follower {
     private long term;
     /** Whether this node knows the leader only from other nodes, and receives no heartbeats itself. */
     private boolean hearsay;
-    /** Whether there is no leader, or it was silent, released its leadership or closed its connection, and was not heard since. */
+    /**
+     * Whether there is no leader, or it was silent, released its leadership or closed its connection, and was not heard
+     * since.
+     */
     private boolean suspected = true;
 
     private long lastHeardNanos;
@@ -53,12 +58,12 @@ public final class Follower {
         return suspected;
     }
 
-    /** The leader that this node knows, itself included, or null. */
+    /** Returns the leader that this node knows, itself included, or null. */
     public NodeId knownLeader() {
         return suspected && !hearsay ? null : leader;
     }
 
-    /** Whether this node follows a leader whose heartbeats arrive here. */
+    /** Returns whether this node follows a leader whose heartbeats arrive here. */
     public boolean isFollowing() {
         return leader != null && !suspected && !hearsay;
     }
@@ -146,6 +151,7 @@ public final class Follower {
         }
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     public void fields(StateFields state) {
         leader = state.node("leader", leader);
         term = state.number("term", term);
@@ -157,7 +163,7 @@ public final class Follower {
         publishedHearsay = state.flag("toldHearsay", publishedHearsay);
     }
 
-    void startGraceFields(StateFields state) {
+    void saveOrRestoreStartGrace(StateFields state) {
         inStartGrace = state.flag("listening", inStartGrace);
         state.nodes("silent", nodesWithoutLeader);
     }

@@ -8,13 +8,13 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An immutable map from other nodes to the identities of their disks, as first seen. It also caches its serialized
- * form, because the whole map is written whenever a node is added.
+ * An immutable map from other nodes to the identities of their data directories (<i>disks</i>), as first seen. It also
+ * caches its serialized form, because the whole map is written whenever a node is added.
  */
 public final class KnownDisks {
     static final KnownDisks NONE = new KnownDisks(List.of(), new long[0], new long[0]);
 
-    /** One for each node, sorted by node. */
+    /** The serialized entries, one for each node and sorted by node. */
     private final List<Value> records;
 
     private final long[] nodes;
@@ -31,30 +31,31 @@ public final class KnownDisks {
     }
 
     /** Returns the identity of the given node's disk, or 0 if it is not known. */
-    long identity(NodeId node) {
+    long findIdentity(NodeId node) {
         int place = Arrays.binarySearch(nodes, node.number());
         return place < 0 ? 0 : identities[place];
     }
 
-    /** The nodes whose disks are known. */
-    List<NodeId> nodes() {
+    /** Returns the nodes whose disks are known. */
+    List<NodeId> listNodes() {
         return Arrays.stream(nodes).mapToObj(number -> NodeId.of((int) number)).toList();
     }
 
-    /** Whether the disk of the given node is known. */
+    /** Returns whether the disk of the given node is known. */
     boolean has(NodeId node) {
         return Arrays.binarySearch(nodes, node.number()) >= 0;
     }
 
     /**
-     * Returns the boot number with which the given node's disk was last restored from a copy, or 0 if none is known.
+     * Returns the boot number (the count of starts) with which the given node's disk was last restored from a copy, or
+     * 0 if none is known.
      */
-    int returnedBoot(NodeId node) {
+    int findRestoredBoot(NodeId node) {
         int place = Arrays.binarySearch(nodes, node.number());
-        return place < 0 ? 0 : returnedBoot((Value.Rec) records.get(place));
+        return place < 0 ? 0 : findRestoredBoot((Value.Rec) records.get(place));
     }
 
-    static int returnedBoot(Value.Rec peer) {
+    static int findRestoredBoot(Value.Rec peer) {
         return peer.has("boot") ? peer.integer("boot") : 0;
     }
 

@@ -20,6 +20,8 @@ import java.util.TreeSet;
  *
  * <p>The <i>lead term</i> is the newest term that this process has won. Winning a newer term permanently ends the older
  * one, although a lease that was already granted stays valid until it expires (R3, R12).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Leader {
     static final String HEARTBEAT = "HEARTBEAT";
@@ -39,18 +41,23 @@ final class Leader {
 
     private long leadEndNanos;
     private long leadStartNanos;
-    /** The release of the previous leader, or null; sent with every heartbeat until this lead is active. */
+    /**
+     * The resignation of the previous leader, or null. It is sent with every heartbeat until this leadership is active.
+     */
     private Release release;
 
     /** The send stamp of the newest heartbeat that each voter acknowledged. */
     private final TreeMap<NodeId, Long> acks = new TreeMap<>();
-    /** Since when each voter has acknowledged without a gap as long as the timeout. */
+    /** Since when each voter has acknowledged heartbeats without an interruption as long as the timeout. */
     private final TreeMap<NodeId, Long> followingSince = new TreeMap<>();
     /** The node that gets the leadership once the application has finished its work, or null. */
     private NodeId handOffTarget;
-    /** Voters that voted in a higher term than this lead's and have not acknowledged since. */
+    /** Voters that voted in a higher term than the lead term and have not acknowledged since. */
     private final TreeSet<NodeId> votersInHigherTerm = new TreeSet<>();
-    /** The term won before the lead term, and the voters that acknowledged it; used only if {@code ONE_LEAD_TERM} is off. */
+    /**
+     * The term won before the lead term, and the voters that acknowledged it; used only if {@code ONE_LEAD_TERM} is
+     * off.
+     */
     private long earlierTerm;
 
     private final TreeSet<NodeId> earlierAcks = new TreeSet<>();
@@ -73,12 +80,12 @@ final class Leader {
         return leadEndNanos;
     }
 
-    /** Whether this node holds a token. Its lease may be over: see {@link #isLeader}. */
+    /** Returns whether this node holds a token. Its lease may be over: see {@link #isLeader}. */
     boolean holdsToken() {
         return token > 0;
     }
 
-    /** Whether the lead term is won, but not acknowledged by a majority yet. */
+    /** Returns whether the lead term is won, but not acknowledged by a majority yet. */
     boolean isAwaitingAcks() {
         return isSendingHeartbeats() && token != leadTerm;
     }
@@ -87,7 +94,7 @@ final class Leader {
         return leadTerm > 0 && !ended;
     }
 
-    /** R6: whether this node leads at this moment, computed by each call. */
+    /** Returns whether this node leads at this moment, computed by each call (rule R6). */
     boolean isLeader(long nowNanos) {
         return token > 0 && (nowNanos - leadEndNanos < 0 || !node.enforces(Rule.COMPUTED_ANSWER));
     }
@@ -106,8 +113,10 @@ final class Leader {
 
     // ------------------------------------------------------------------ heartbeats
 
-    /** Starts the heartbeats of a term that a majority has voted for. It becomes active once a majority acknowledges. */
-    void win(long term, Release previousRelease) {
+    /**
+     * Starts the heartbeats of a term that a majority has voted for. It becomes active once a majority acknowledges.
+     */
+    void beginWonTerm(long term, Release previousRelease) {
         if (!node.enforces(Rule.ONE_LEAD_TERM)) {
             earlierTerm = leadTerm;
             earlierAcks.clear();
@@ -137,7 +146,10 @@ final class Leader {
         node.send(peer, new Heartbeat(leadTerm, node.now(), token == leadTerm, release));
     }
 
-    /** Sends the next heartbeats of a won term when the barrier of a voter ends, if that is earlier than planned. */
+    /**
+     * Sends the next heartbeats of a won term when a voter stops honouring the previous leader's lease, if that is
+     * earlier than planned.
+     */
     void scheduleHeartbeats(long nanos) {
         if (isAwaitingAcks()) {
             node.startTimer(HEARTBEAT, Math.min(nanos, node.settings().heartbeatNanos()));
@@ -165,7 +177,7 @@ final class Leader {
         }
         followingSince.putIfAbsent(from, node.now());
         acks.merge(from, stamp, (a, b) -> a - b > 0 ? a : b);
-        return countAcks();
+        return updateLeaseFromAcks();
     }
 
     /** If {@code ONE_LEAD_TERM} is off, counts an acknowledgement of an older won term, which may activate it again. */
@@ -185,7 +197,7 @@ final class Leader {
         return true;
     }
 
-    /** Whether this voter answered within the timeout. */
+    /** Returns whether this voter answered within the timeout. */
     boolean hasRecentAck(NodeId id) {
         return hasRecentAck(id, node.now());
     }
@@ -195,17 +207,20 @@ final class Leader {
         return stamp != null && nowNanos - stamp < node.settings().timeoutNanos();
     }
 
-    /** Whether this voter has acknowledged the last won term. */
+    /** Returns whether this voter has acknowledged the last won term. */
     boolean hasAck(NodeId id) {
         return acks.containsKey(id);
     }
 
-    /** How long this voter has acknowledged without a gap as long as the timeout; 0 if it is silent now. */
+    /**
+     * Returns how long this voter has acknowledged heartbeats without an interruption as long as the timeout; 0 if it
+     * is silent now.
+     */
     long followingNanos(NodeId id) {
         return hasRecentAck(id) ? node.now() - followingSince.getOrDefault(id, node.now()) : 0;
     }
 
-    /** R13: discards the acknowledgements of a peer whose disk was replaced. */
+    /** Discards the acknowledgements of a peer whose data directory was replaced (rule R13). */
     void discardAcks(NodeId id) {
         acks.remove(id);
         followingSince.remove(id);
@@ -215,17 +230,18 @@ final class Leader {
     // ------------------------------------------------------------------ the lease
 
     /**
-     * R4: extends the leadership until one lease after the send time of the newest heartbeat that a majority has
-     * acknowledged.
+     * Extends the leadership until one lease after the send time of the newest heartbeat that a majority has
+     * acknowledged (rule R4).
      *
      * @return whether the lead term became active
      */
-    boolean countAcks() {
+    boolean updateLeaseFromAcks() {
         if (!isSendingHeartbeats() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED)) {
             return false;
         }
         long now = node.now();
-        // ages instead of stamps, so that an overflow of the clock does no harm; the newest heartbeat is first
+        // Compare ages instead of timestamps, so that an overflow of the clock does no harm. After sorting, the newest
+        // heartbeat comes first.
         long[] ages = new long[acks.size()];
         int counted = 0;
         for (Map.Entry<NodeId, Long> ack : acks.entrySet()) {
@@ -249,13 +265,13 @@ final class Leader {
         // Never extend an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
         boolean isOver = isExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
         if (until - leadEndNanos > 0 && !isOver) {
-            extend(until);
+            extendLease(until);
         }
         return false;
     }
 
     private long leadNanos() {
-        boolean isFullLease = node.settings().leased() && !node.enforces(Rule.DRIFT_OFF_THE_LEASE);
+        boolean isFullLease = node.settings().isLeased() && !node.enforces(Rule.DRIFT_OFF_THE_LEASE);
         return isFullLease ? node.settings().barrierNanos() : node.settings().leadNanos();
     }
 
@@ -269,12 +285,12 @@ final class Leader {
         leadEndNanos = node.now();
         release = null;
         handOffTarget = null;
-        // LeadUntil is published before Elected, so that isLeader() is true for a listener of Elected
-        extend(until);
+        // LeadUntil is published before Elected, so that isLeader() is true for a listener of Elected.
+        extendLease(until);
         node.publish(new ElectionNotice.Elected(token));
     }
 
-    private void extend(long until) {
+    private void extendLease(long until) {
         leadEndNanos = until;
         node.publish(new ElectionNotice.LeadUntil(token, until));
         long left = until - node.now();
@@ -288,7 +304,7 @@ final class Leader {
         }
     }
 
-    /** R7: whether the leadership has run out. It may have been extended since the timer fired. */
+    /** Returns whether the leadership has run out (rule R7). It may have been extended since the timer fired. */
     boolean isExpired() {
         return holdsToken() && node.now() - leadEndNanos >= 0;
     }
@@ -303,12 +319,14 @@ final class Leader {
         return !votersInHigherTerm.isEmpty();
     }
 
-    /** Whether a majority could still acknowledge this term. A voter that has voted in a higher term never will. */
+    /**
+     * Returns whether a majority could still acknowledge this term. A voter that has voted in a higher term never will.
+     */
     boolean canReachQuorum() {
         return node.otherVoters().size() + 1 - votersInHigherTerm.size() >= node.quorum();
     }
 
-    /** Whether a majority could still acknowledge this term if only these other nodes can be reached. */
+    /** Returns whether a majority could still acknowledge this term if only these other nodes can be reached. */
     boolean canReachQuorumAmong(Set<NodeId> reachable) {
         long others = node.otherVoters().stream()
                 .filter(id -> reachable.contains(id) && !votersInHigherTerm.contains(id))
@@ -340,13 +358,14 @@ final class Leader {
         }
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         leadTerm = state.number("leadTerm", leadTerm);
         ended = state.flag("over", ended);
         token = state.number("token", token);
         leadEndNanos = state.number("untilNanos", leadEndNanos);
         leadStartNanos = state.number("sinceNanos", leadStartNanos);
-        release = Candidate.release(state, release);
+        release = Candidate.saveOrRestoreRelease(state, release);
         earlierTerm = state.number("earlierTerm", earlierTerm);
         state.nodes("earlierAcks", earlierAcks);
         state.nodes("strays", votersInHigherTerm);

@@ -20,6 +20,8 @@ import java.util.TreeSet;
 /**
  * Transfers the leadership to another node, and handles resignations (rule R8). The old leadership always ends before
  * the new one begins.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class LeadershipTransfers {
     static final String DRAIN = "DRAIN";
@@ -46,7 +48,7 @@ final class LeadershipTransfers {
 
     /** Handles the request of a node of higher rank for the leadership. */
     void handleRequest(NodeId from, int boot, HandOffRequest request) {
-        String why = whyRefused(from, request.term());
+        String why = findRefusalReason(from, request.term());
         if (why == null && node.enforces(Rule.DAMPED_RETURN)) {
             long wait = roles.damping.remainingWaitNanos(from, leader.followingNanos(from), leader.leadDurationNanos());
             why = wait > 0 ? "held-down for " + LocalNode.millis(wait) + " ms more" : null;
@@ -63,8 +65,8 @@ final class LeadershipTransfers {
      * Transfers the leadership to the best follower, unless there is none or another transfer is waiting for the
      * application's consent.
      */
-    void offer() {
-        NodeId target = bestFollower();
+    void offerToBestFollower() {
+        NodeId target = findBestFollower();
         if (target != null) {
             askOrHandOff(target);
         }
@@ -80,7 +82,7 @@ final class LeadershipTransfers {
         }
     }
 
-    private String whyRefused(NodeId target, long term) {
+    private String findRefusalReason(NodeId target, long term) {
         if (!leader.holdsToken()) {
             return "does-not-lead";
         }
@@ -118,12 +120,15 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Transfers the leadership to the requested node, or to the best follower if null, as the application has requested or allowed. */
+    /**
+     * Transfers the leadership to the requested node, or to the best follower if null, as the application has requested
+     * or allowed.
+     */
     void handOffOnRequest(NodeId requested) {
         leader.setHandOffTarget(null);
-        NodeId target = requested != null ? requested : bestFollower();
+        NodeId target = requested != null ? requested : findBestFollower();
         String why = target != null
-                ? whyRefused(target, leader.token())
+                ? findRefusalReason(target, leader.token())
                 : leader.holdsToken() ? "nobody-to-hand-over-to" : "does-not-lead";
         if (why != null) {
             node.explain("keeps-the-lead", "reason", why);
@@ -143,17 +148,17 @@ final class LeadershipTransfers {
     }
 
     /** Declines the pending request for the leadership, because the application did not answer in time. */
-    void drainTimedOut() {
+    void onConsentTimeout() {
         decline(leader.handOffTarget(), "the-application-did-not-answer");
     }
 
     /**
-     * Gives up the leadership because this node closes. The best follower is told first, before the others learn of the end: it can
-     * campaign at once, without a pre-vote.
+     * Gives up the leadership because this node closes. The best follower is told first, before the others learn of the
+     * end: it can campaign at once, without a pre-vote.
      */
     void close() {
         leader.setHandOffTarget(null);
-        NodeId successor = bestFollower();
+        NodeId successor = findBestFollower();
         if (successor != null && node.enforces(Rule.END_LEASE_BEFORE_HANDOFF)) {
             long term = leader.leadTerm();
             roles.endLead(Reason.CLOSED);
@@ -163,10 +168,10 @@ final class LeadershipTransfers {
         }
     }
 
-    private NodeId bestFollower() {
+    private NodeId findBestFollower() {
         NodeId best = null;
         for (NodeId each : node.otherVoters()) {
-            if (whyRefused(each, leader.token()) == null
+            if (findRefusalReason(each, leader.token()) == null
                     && (best == null || node.roster().outranks(each, best))) {
                 best = each;
             }
@@ -180,7 +185,7 @@ final class LeadershipTransfers {
             roles.endLead(Reason.HANDED_OFF);
             roles.follower.startLeaderTimeout();
             Heir heir = sendHandOff(term, target);
-            // this node is a voter too, and its own barrier has ended with its leadership
+            // This node is a voter too, and may vote for the successor now that its own leadership has ended.
             roles.handleVote(target, heir.boot(), new Vote(heir.term(), new Release(node.self(), term)));
         } else {
             node.send(target, new HandOff(term, 0));
@@ -245,6 +250,7 @@ final class LeadershipTransfers {
         return node.connectedPeers().contains(heir.node()) && peers.boot(heir.node()) == heir.boot();
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         leader.setHandOffTarget(state.node("wanted", leader.handOffTarget()));
         state.nodes("unfit", ineligible);

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects peers whose membership history conflicts with this node's, and decides which side must stop (rule R15).
  *
- * <p>Nodes with old or empty disks can form a majority of the members that they know, and win terms that nobody else
- * sees. Their configuration may then look newer than the real one. But under R14 a new leader's configuration is at
- * most one version behind, and not behind at all if a single voter made the change. So a higher term with an older
- * version reveals a disk that has lost data.
+ * <p>Nodes with old or empty data directories (<i>disks</i>) can form a majority of the members that they know, and win
+ * terms that nobody else sees. Their configuration may then look newer than the real one. But under R14 a new leader's
+ * configuration is at most one version behind, and not behind at all if a single voter made the change. So a higher
+ * term with an older version reveals a disk that has lost data.
  *
  * <p>This node ignores such a peer. It stops permanently only on proof that its own disk is the stale one.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class MembershipHistoryCheck {
     /** What a message shows about its sender. */
@@ -66,7 +68,7 @@ final class MembershipHistoryCheck {
         this.voter = voter;
         this.peers = peers;
         this.roles = roles;
-        // the conclusions hold only if all of R14 does
+        // The conclusions of this class are valid only if all parts of rule R14 are enforced.
         this.isEnforced = node.enforces(Rule.MEMBERS_DESCEND)
                 && Stream.of(Rule.values()).filter(rule -> rule.number() == 14).allMatch(node::enforces);
     }
@@ -75,12 +77,12 @@ final class MembershipHistoryCheck {
         restored = true;
     }
 
-    /** Whether this disk is stale: the node takes no part any more. */
+    /** Returns whether this disk is stale: the node takes no part any more. */
     boolean isStale() {
         return voter.record().conflicts().staleBy() != null;
     }
 
-    /** Whether this node ignores all messages of the peer, except for its configuration. */
+    /** Returns whether this node ignores all messages of the peer, except for its configuration. */
     boolean ignores(NodeId peer) {
         return isStale() || ignored.containsKey(peer);
     }
@@ -93,11 +95,11 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Whether this node may adopt the configuration in this message. It may not if either node knows the other by a
-     * different disk.
+     * Returns whether this node may adopt the configuration in this message. It may not if either node knows the other
+     * by a different disk.
      */
     boolean mayAdopt(NodeId from, ElectionMessage message) {
-        Long known = peers.identity(from);
+        Long known = peers.findIdentity(from);
         boolean isStranger = hasVote() && known != null && known != message.identity();
         return !isEnforced
                 || !(isStranger
@@ -112,7 +114,7 @@ final class MembershipHistoryCheck {
      * Checks the sender's history, and returns whether the kernel may handle the message. Called first for every
      * message, even during startup.
      */
-    boolean accepts(NodeId from, ElectionMessage message) {
+    boolean checkAndAccept(NodeId from, ElectionMessage message) {
         if (isStale()) {
             return false;
         }
@@ -134,7 +136,7 @@ final class MembershipHistoryCheck {
         // A newer configuration alone is no proof, because its sender may be left over from before a restore. If the
         // sender has a leader, a majority supports it.
         if (verdict == Verdict.PROVES_STALE || (verdict == Verdict.AHEAD && hasLeader(message.body()))) {
-            stop(from);
+            stopAsStale(from);
             return false;
         }
         ignored.put(from, verdict);
@@ -144,14 +146,14 @@ final class MembershipHistoryCheck {
         // Answer a configuration with this node's own only once, or the two nodes would answer each other for ever.
         boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
         if (mayBeStale && node.started() && (theirs == null || before == null)) {
-            roles.members.tell(from);
+            roles.members.sendConfiguration(from);
         }
         return false;
     }
 
     /** Records which disk the sender knows for this node, if the message contains that. */
     private void noteKnownDisk(NodeId from, ElectionMessage message) {
-        long known = knownDisk(message.body());
+        long known = extractKnownDisk(message.body());
         if (known == 0 || known == node.identity()) {
             if (known != 0 || message.body() instanceof Greeting) {
                 knowAnotherDisk.remove(from);
@@ -164,7 +166,7 @@ final class MembershipHistoryCheck {
         }
     }
 
-    private static long knownDisk(Body body) {
+    private static long extractKnownDisk(Body body) {
         if (body instanceof Greeting greeting) {
             return greeting.knownIdentity();
         }
@@ -185,7 +187,7 @@ final class MembershipHistoryCheck {
         Configuration.Id own = roles.members.id();
         boolean isAlone = hasVote() && node.votes() && node.otherVoters().isEmpty();
         boolean isUnknownThere = knowAnotherDisk.contains(from);
-        Optional<Fork> fork = mine == null || theirs == null ? Optional.empty() : Fork.of(mine, theirs);
+        Optional<Fork> fork = mine == null || theirs == null ? Optional.empty() : Fork.detect(mine, theirs);
         if (fork.isPresent()) {
             boolean forgot =
                     isUnknownThere ? isAlone : node.self().equals(fork.get().soleVoter());
@@ -193,8 +195,8 @@ final class MembershipHistoryCheck {
         }
         long ahead = id.changes() - own.changes();
         if (ahead > 0 && isAlone) {
-            // only this node could have made the next change
-            boolean isProven = !restored || knownDisk(message.body()) == node.identity();
+            // Only this node could have made the next change.
+            boolean isProven = !restored || extractKnownDisk(message.body()) == node.identity();
             return isProven && !mayBeLeftOver(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
@@ -203,7 +205,7 @@ final class MembershipHistoryCheck {
         }
         boolean wentBack =
                 ahead < -1 || (ahead < 0 && theirs != null && theirs.voters().size() == 1);
-        return wentBack && Math.max(id.term(), wonTerm(from, message.body())) > own.term()
+        return wentBack && Math.max(id.term(), extractWonTerm(from, message.body())) > own.term()
                 ? Verdict.BEHIND
                 : Verdict.SAME;
     }
@@ -212,7 +214,7 @@ final class MembershipHistoryCheck {
      * Returns the term that the sender claims to have won, or 0. This is needed because the initial configuration
      * carries no term.
      */
-    private static long wonTerm(NodeId from, Body body) {
+    private static long extractWonTerm(NodeId from, Body body) {
         if (body instanceof Greeting greeting && from.equals(greeting.leader())) {
             return greeting.term();
         }
@@ -247,8 +249,8 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Whether the sender may belong to the cluster from before the restore, although it knows this disk: a node without a vote accepts
-     * any disk, and its message about the earlier one may have been lost.
+     * Returns whether the sender may belong to the cluster from before the restore, although it knows this disk: a node
+     * without a vote accepts any disk, and its message about the earlier one may have been lost.
      */
     private boolean mayBeLeftOver(NodeId from, ElectionMessage message) {
         boolean votesThere = message.body() instanceof NewMembers news
@@ -267,7 +269,7 @@ final class MembershipHistoryCheck {
 
     // ------------------------------------------------------------------ a stale disk
 
-    private void stop(NodeId shownBy) {
+    private void stopAsStale(NodeId shownBy) {
         roles.resign(Reason.SUPERSEDED);
         voter.storeConflicts(new Conflicts(shownBy, voter.record().conflicts().earlierDisks()));
         roles.follower.suspectLeader("stale-disk");
@@ -287,7 +289,10 @@ final class MembershipHistoryCheck {
 
     // ------------------------------------------------------------------ state
 
-    /** Each field is saved only if it is set, so that recorded runs keep their fingerprints. */
+    /**
+     * Saves or restores this part of the kernel's state. Each field is saved only if it is set, so that recorded runs
+     * keep their fingerprints.
+     */
     void fields(StateFields state) {
         restored = state.optional("restored", restored) && state.flag("restored", restored);
         if (state.optional("knowAnotherDisk", !knowAnotherDisk.isEmpty())) {

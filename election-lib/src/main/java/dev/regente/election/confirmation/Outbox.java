@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a voter's record, and holds back the messages and steps of this kernel that depend on it. They follow in their order
- * as soon as the write is durable.
+ * Writes a voter's record, and holds back the messages and steps of this kernel that depend on it. They follow in their
+ * order as soon as the write is durable.
  */
 final class Outbox {
 
@@ -55,7 +55,10 @@ final class Outbox {
     private long lastTicket;
     private long durableTicket;
     private final List<Waiting> waiting = new ArrayList<>();
-    /** Steps that need not wait for a write. {@link #nextReady} returns them within the same event, so they are not saved. */
+    /**
+     * Steps that need not wait for a write. {@link #pollReady} returns them within the same event, so they are not
+     * saved.
+     */
     private final ArrayDeque<Next> ready = new ArrayDeque<>();
 
     Outbox(LocalNode node) {
@@ -88,12 +91,12 @@ final class Outbox {
     }
 
     /** Removes and returns the next step that need not wait for a write, or null. */
-    Next nextReady() {
+    Next pollReady() {
         return ready.poll();
     }
 
     /** Sends the messages that waited for this write, and returns the steps that the kernel has to perform. */
-    List<Next> durable(long ticket) {
+    List<Next> onDurable(long ticket) {
         durableTicket = Math.max(durableTicket, ticket);
         List<Next> steps = new ArrayList<>();
         while (!waiting.isEmpty() && waiting.get(0).ticket() <= ticket) {
@@ -116,6 +119,7 @@ final class Outbox {
         waiting.clear();
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         lastTicket = state.number("lastTicket", lastTicket);
         durableTicket = state.number("durableTicket", durableTicket);

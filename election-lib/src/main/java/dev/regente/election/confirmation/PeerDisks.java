@@ -8,14 +8,17 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * Answers a peer whose disk replaces a lost one or was restored from an older copy, and stops counting the votes that
- * the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that peer.
+ * Answers a peer whose data directory (<i>disk</i>) replaces a lost one or was restored from an older copy, and stops
+ * counting the votes that the peer has forgotten (rule R13). {@link Admission} is the counterpart that runs on that
+ * peer.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 record PeerDisks(
         LocalNode node, Voter voter, Outbox outbox, Peers peers, Admission admission, Admission.Listener listener) {
     /** Handles the request of a new disk to replace the one known under the sender's id. */
     void handleReplaceRequest(NodeId from, int boot, long identity) {
-        Long known = peers.identity(from);
+        Long known = peers.findIdentity(from);
         boolean isNewDisk = known == null || known != identity;
         String why = null;
         if (known != null && isNewDisk && peers.hasRecentMessage(from)) {
@@ -42,29 +45,30 @@ record PeerDisks(
     }
 
     /**
-     * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number so high.
+     * Handles the request of a known disk that was restored from a copy. Only a restore makes the boot number (the
+     * count of starts) so high.
      */
     private void handleReturnedDisk(NodeId from, int boot) {
         if (peers.recordReadmissionRequest(from, boot)) {
             node.publish(new ElectionNotice.DiskReturned(from));
         }
-        listener.votesForgotten(from);
+        listener.onVotesForgotten(from);
     }
 
     /** Handles the discovery that a peer has forgotten a vote that it gave to this node. */
     void handleForgottenVote(NodeId from, int boot, long term) {
         if (node.enforces(Rule.PEERS_REMEMBER)) {
             node.explain("returned-disk", "of", from, "hadPromised", term);
-            peers.addForgetful(from);
-            listener.votesForgotten(from);
-            tellReturned(from, boot);
+            peers.markVoteForgotten(from);
+            listener.onVotesForgotten(from);
+            sendRestoredDiskNotice(from, boot);
         }
     }
 
     /**
      * Tells a peer that its disk seems to be an older copy. The peer ignores this if its message was merely delayed.
      */
-    void tellReturned(NodeId peer, int boot) {
+    void sendRestoredDiskNotice(NodeId peer, int boot) {
         if (node.enforces(Rule.PEERS_REMEMBER) && node.otherVoters().contains(peer)) {
             node.send(peer, new ReplaceRefused(boot, ReplaceRefused.RETURNED));
         }

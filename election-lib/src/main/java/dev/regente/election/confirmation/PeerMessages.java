@@ -25,7 +25,11 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
-/** Receives messages of other nodes: checks the sender of each, and passes it to the part that handles it. */
+/**
+ * Receives messages of other nodes: checks the sender of each, and passes it to the part that handles it.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ */
 final class PeerMessages {
     private final LocalNode node;
     private final Voter voter;
@@ -58,7 +62,7 @@ final class PeerMessages {
     }
 
     void handle(NodeId from, ElectionMessage message) {
-        if (!historyCheck.accepts(from, message)) {
+        if (!historyCheck.checkAndAccept(from, message)) {
             return;
         }
         if (!node.started()) {
@@ -69,31 +73,32 @@ final class PeerMessages {
         if (body instanceof NewMembers news) {
             if (historyCheck.mayAdopt(from, message)) {
                 roles.changeMembers(news.members());
-                admission.membersChanged();
+                admission.onMembersChanged();
             }
             return;
         }
         int newer = message.configuration().compareTo(roles.members.id());
-        compareMembers(from, newer);
+        exchangeMembersIfDifferent(from, newer);
         if (!node.roster().contains(from) || from.equals(node.self())) {
             node.explain("ignored-unknown-node", "from", from);
             return;
         }
-        boolean isNewestProcess = processes.accepts(from, message);
+        boolean isNewestProcess = processes.checkAndAccept(from, message);
         if (body instanceof ReplaceRefused refused
                 && processes.hasSession(from)
                 && admission.handleSuperseded(from, refused)) {
             return;
         }
         if (body instanceof ReplaceRequest) {
-            // A superseded process has raised its boot number by the time this answer arrives, and ignores it. A
-            // process of release 0.5.0 or earlier raises it only after its admission, and is not heard until then.
+            // A process that was superseded by a clone has raised its boot number (its count of starts) by the time
+            // this answer arrives, and ignores it. A process of release 0.5.0 or earlier raises it only after its
+            // admission, and is not heard until then.
             disks.handleReplaceRequest(from, message.boot(), message.identity());
             return;
         }
         if (!isNewestProcess) {
             if (body instanceof Greeting) {
-                disks.tellReturned(from, message.boot());
+                disks.sendRestoredDiskNotice(from, message.boot());
             }
             return;
         }
@@ -103,26 +108,27 @@ final class PeerMessages {
         boolean isNewBoot = message.boot() > peers.boot(from);
         if (!peers.acceptSender(from, message)) {
             if (body instanceof Greeting && peers.isOfEarlierBoot(from, message)) {
-                disks.tellReturned(from, message.boot());
+                disks.sendRestoredDiskNotice(from, message.boot());
             } else if (body instanceof Greeting greeting && greeting.asks()) {
-                // another disk under a known id: the answer tells it why its messages are ignored
+                // The sender has a different data directory under a known id. The answer tells it why its messages are
+                // ignored.
                 admission.answerGreeting(from);
             }
             return;
         }
-        // a message proves the connection, even if it arrives before the event LinkUp
+        // A message proves the connection, even if it arrives before the event LinkUp.
         node.connectedPeers().add(from);
         if (body instanceof Greeting greeting) {
             // Check only the first greeting after a restart, because a later one may arrive after a newer vote.
-            if (isNewBoot && greeting.promisedTerm() < roles.termPromisedBy(from)) {
-                disks.handleForgottenVote(from, message.boot(), roles.termPromisedBy(from));
+            if (isNewBoot && greeting.promisedTerm() < roles.findTermPromisedBy(from)) {
+                disks.handleForgottenVote(from, message.boot(), roles.findTermPromisedBy(from));
             }
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {
             if (body instanceof HeartbeatAck ack) {
-                roles.members.acknowledged(from, ack.term(), message.configuration());
+                roles.members.recordAck(from, ack.term(), message.configuration());
             }
-            if (newer >= 0 || !refuseOlder(from, message.boot(), body)) {
+            if (newer >= 0 || !refuseIfOlderConfiguration(from, message.boot(), body)) {
                 dispatch(from, message.boot(), body);
             }
         }
@@ -131,21 +137,22 @@ final class PeerMessages {
     // ------------------------------------------------------------------ members
 
     /**
-     * R14: sends this node's configuration to a peer that has an older one. If the peer's is newer, sends a greeting,
-     * which makes the peer send its configuration.
+     * Sends this node's configuration to a peer that has an older one (rule R14). If the peer's is newer, sends a
+     * greeting, which makes the peer send its configuration.
      */
-    private void compareMembers(NodeId from, int newer) {
+    private void exchangeMembersIfDifferent(NodeId from, int newer) {
         if (newer < 0) {
-            roles.members.tell(from);
+            roles.members.sendConfiguration(from);
         } else if (newer > 0 && !roles.leader.isSendingHeartbeats()) {
             admission.answerGreeting(from);
         }
     }
 
     /**
-     * R14: refuses to support a candidate with an older configuration. Returns whether the message asked for support.
+     * Refuses to support a candidate with an older configuration (rule R14). Returns whether the message asked for
+     * support.
      */
-    private boolean refuseOlder(NodeId from, int boot, Body body) {
+    private boolean refuseIfOlderConfiguration(NodeId from, int boot, Body body) {
         if (!node.enforces(Rule.NO_VOTE_FOR_OLDER_MEMBERS)) {
             return false;
         }
@@ -177,11 +184,12 @@ final class PeerMessages {
         } else if (body instanceof PreCheck preVote) {
             voter.applyRelease(preVote.release());
             roles.handleRelease(from, preVote.release());
-            roles.stagger.preVoteReceived(from, preVote);
+            roles.stagger.onPreVote(from, preVote);
             if (preVote.round() >= 0) {
                 roles.nominator.preVoteReceived(from);
             }
-            roles.preVotes.answer(from, boot, preVote, roles.maySeekLeader() && admission.whyMute() == null);
+            roles.preVotes.answer(
+                    from, boot, preVote, roles.maySeekLeader() && admission.findNonVotingReason() == null);
         } else if (body instanceof Vote vote) {
             roles.nominator.voteRequested(from);
             roles.handleVote(from, boot, vote);
@@ -191,7 +199,7 @@ final class PeerMessages {
         } else if (body instanceof VoteRefused refused) {
             roles.observeTerm(refused.promisedTerm());
             if (roles.candidate.handleRefusal(from, refused)) {
-                roles.campaignFailed("refused");
+                roles.onCampaignFailed("refused");
             }
         } else if (body instanceof HandOffRequest request) {
             transfers.handleRequest(from, boot, request);
@@ -218,7 +226,7 @@ final class PeerMessages {
                 return;
             }
             if (answer.toBoot() == node.boot()) {
-                node.deadlines().answered(from, answer);
+                node.deadlines().recordPreVoteAnswer(from, answer);
             }
         }
         if (!roles.nominator.received(from, boot, body)) {
@@ -243,7 +251,7 @@ final class PeerMessages {
         roles.observeTerm(greeting.promisedTerm());
         admission.handleGreeting(from, greeting);
         if (isNewBoot) {
-            // the greeting of this node may have arrived before the peer had started
+            // The greeting of this node may have arrived before the peer had started.
             sendGreeting(from);
         } else if (greeting.asks()) {
             admission.answerGreeting(from);
@@ -258,7 +266,7 @@ final class PeerMessages {
 
     private void handleHeartbeat(NodeId from, int boot, Heartbeat beat) {
         roles.observeTerm(beat.term());
-        if (node.votes() && admission.whyMute() == null && voter.waitAfterStartNanos(node.now()) == 0) {
+        if (node.votes() && admission.findNonVotingReason() == null && voter.waitAfterStartNanos(node.now()) == 0) {
             if (!voter.handleHeartbeat(from, boot, beat, roles.whyIneligible() == null)) {
                 return;
             }
@@ -272,13 +280,16 @@ final class PeerMessages {
         if (beat.active()) {
             roles.followLeader(from, beat.term());
         } else {
-            // another node has won a term: let it become active, but suspect it if it does not
+            // Another node has won a term. Give it time to become active, and suspect it if it does not.
             roles.endCandidacy();
             roles.follower.startLeaderTimeout();
         }
     }
 
-    /** Handles a refused heartbeat: the voter has voted in a higher term (R12), or has a barrier for another node. */
+    /**
+     * Handles a refused heartbeat: the voter has voted in a higher term (R12), or still honours the lease of another
+     * node.
+     */
     private void handleHeartbeatNack(NodeId from, HeartbeatNack nack) {
         Leader leader = roles.leader;
         if (nack.term() != leader.leadTerm() || !leader.isSendingHeartbeats()) {

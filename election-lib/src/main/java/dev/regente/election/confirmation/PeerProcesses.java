@@ -11,13 +11,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Distinguishes processes that use copies of the same disk (rule R13). A restart raises the boot number, so a process
- * is <i>superseded</i> if another process has used its disk's identity with the same or a higher boot number. A
- * superseded process may lack the votes of the other. It is ignored until it raises its own boot number, which it can
- * only do by giving up its vote.
+ * Distinguishes processes that use copies of the same data directory, or <i>disk</i> (rule R13). Each start raises a
+ * node's <i>boot number</i>, so a process is <i>superseded</i> if another process has used its disk's identity with the
+ * same or a higher boot number. A superseded process may lack the votes of the other. It is ignored until it raises its
+ * own boot number, which it can only do by giving up its vote.
  *
  * <p>This needs a host that reports the session (a random number of the process) of each connection. Without one,
  * {@link Peers} compares only boot numbers.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class PeerProcesses {
     private record PeerProcess(long identity, int boot, long session) {
@@ -57,7 +59,7 @@ final class PeerProcesses {
      * Records the session of a new connection. The process counts as the newest only once it sends a message, because
      * the connection may be an old one that a proxy has delayed.
      */
-    void connected(NodeId peer, long session) {
+    void onConnected(NodeId peer, long session) {
         sessions.put(peer, session);
         superseded.remove(peer);
         PeerProcess earlier = previous.get(peer);
@@ -67,7 +69,7 @@ final class PeerProcesses {
         }
     }
 
-    /** Whether the host has reported a session for this peer. */
+    /** Returns whether the host has reported a session for this peer. */
     boolean hasSession(NodeId peer) {
         return sessions.containsKey(peer);
     }
@@ -76,26 +78,29 @@ final class PeerProcesses {
         return superseded.contains(peer);
     }
 
-    /** Returns whether the sender is the newest process of its disk. If it is not, tells it which boot number it must exceed. */
-    boolean accepts(NodeId from, ElectionMessage message) {
+    /**
+     * Returns whether the sender is the newest process of its disk. If it is not, tells it which boot number it must
+     * exceed.
+     */
+    boolean checkAndAccept(NodeId from, ElectionMessage message) {
         Long session = sessions.get(from);
         KnownDisks known = voter.record().disk().peers();
-        if (session == null || (known.has(from) && known.identity(from) != message.identity())) {
+        if (session == null || (known.has(from) && known.findIdentity(from) != message.identity())) {
             return true;
         }
         PeerProcess sender = new PeerProcess(message.identity(), message.boot(), session);
         PeerProcess last = newest.get(from);
         int lastBoot = last != null && last.identity() == sender.identity() ? last.boot() : 0;
-        int returnedBoot = known.returnedBoot(from);
+        int returnedBoot = known.findRestoredBoot(from);
         boolean returns = message.body() instanceof ReplaceRequest && sender.boot() > TermRecord.Disk.LEAP;
-        int reservedBoot = returns && !session.equals(answered.get(from)) ? withRestarts(returnedBoot) : 0;
+        int reservedBoot = returns && !session.equals(answered.get(from)) ? addRestartReserve(returnedBoot) : 0;
         if (sender.boot() <= reservedBoot
                 || sender.boot() < returnedBoot
                 || (sender.boot() <= lastBoot && !sender.equals(last))) {
             if (superseded.add(from)) {
                 node.explain("ignored-superseded-process", "from", from, "boot", sender.boot());
             }
-            // two nodes that both are superseded would refuse each other's refusals for ever
+            // Two nodes that both are superseded would refuse each other's refusals for ever.
             if (!(message.body() instanceof ReplaceRefused)) {
                 refuse(from, sender.boot(), lastBoot);
             }
@@ -109,7 +114,8 @@ final class PeerProcesses {
             previous.remove(from);
         }
         if (returns && sender.boot() > returnedBoot) {
-            // the answer lets a copy vote, so the original must stay superseded after a restart of this node
+            // Store the boot number, because the answer lets the copy vote, and the original must stay superseded even
+            // after this node restarts.
             voter.storeReturnedBoot(from, sender.identity(), sender.boot());
             answered.put(from, session);
         }
@@ -117,15 +123,15 @@ final class PeerProcesses {
     }
 
     private void refuse(NodeId peer, int boot, int newestBoot) {
-        int returnedBoot = voter.record().disk().peers().returnedBoot(peer);
-        node.send(peer, ReplaceRefused.superseded(boot, Math.max(newestBoot, withRestarts(returnedBoot))));
+        int returnedBoot = voter.record().disk().peers().findRestoredBoot(peer);
+        node.send(peer, ReplaceRefused.superseded(boot, Math.max(newestBoot, addRestartReserve(returnedBoot))));
     }
 
     /**
      * Returns the highest boot number that is reserved for the last restored copy, so that its restarts cannot overtake
      * the next copy.
      */
-    private static int withRestarts(int returnedBoot) {
+    private static int addRestartReserve(int returnedBoot) {
         boolean hasRoom = returnedBoot > 0 && returnedBoot < Integer.MAX_VALUE - 2 * TermRecord.Disk.LEAP;
         return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
     }

@@ -8,7 +8,12 @@ import dev.regente.election.protocol.Rule;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Tracks the disk identity and the boot number of each peer, and decides whose messages and votes count (rule R13). */
+/**
+ * Tracks the identity of each peer's data directory (<i>disk</i>) and its boot number (how often it has started), and
+ * decides whose messages and votes count (rule R13).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ */
 final class Peers {
     private final LocalNode node;
     private final Voter voter;
@@ -37,22 +42,25 @@ final class Peers {
         this.processes = new PeerProcesses(node, voter);
     }
 
-    /** The newest boot number that was received from this peer, 0 if none was. */
+    /** Returns the newest boot number that was received from this peer, 0 if none was. */
     int boot(NodeId peer) {
         return boots.getOrDefault(peer, 0);
     }
 
-    /** The identity of the disk that is known under this id, or null. */
-    Long identity(NodeId peer) {
+    /** Returns the identity of the disk that is known under this id, or null. */
+    Long findIdentity(NodeId peer) {
         KnownDisks known = voter.record().disk().peers();
-        return known.has(peer) ? known.identity(peer) : null;
+        return known.has(peer) ? known.findIdentity(peer) : null;
     }
 
-    /** R13: whether the sender has the disk that is known under its id, in its newest boot. Explains a refusal. */
+    /**
+     * Returns whether the sender has the disk that is known under its id, in its newest boot (rule R13). If so, records
+     * the boot number; otherwise publishes an explanation.
+     */
     boolean acceptSender(NodeId from, ElectionMessage message) {
-        Long known = identity(from);
+        Long known = findIdentity(from);
         if (known == null || known != message.identity()) {
-            // an observer counts no votes, and is not asked when the disk of a voter is replaced
+            // An observer counts no votes, and is not asked when the disk of a voter is replaced.
             if (known != null && node.votes() && node.enforces(Rule.KNOWN_IDENTITY)) {
                 node.explain("ignored-stranger", "from", from, "reason", "another-disk");
                 return false;
@@ -68,7 +76,7 @@ final class Peers {
         return true;
     }
 
-    /** Whether a message of the disk that is known under this id has arrived within the timeout. */
+    /** Returns whether a message of the disk that is known under this id has arrived within the timeout. */
     boolean hasRecentMessage(NodeId id) {
         Long heard = lastHeardNanos.get(id);
         return heard != null && node.now() - heard < node.settings().timeoutNanos();
@@ -82,15 +90,16 @@ final class Peers {
     }
 
     /**
-     * Whether this message is from the known disk but an earlier boot. It was either delayed, or the disk was restored.
+     * Returns whether this message is from the known disk but an earlier boot. It was either delayed, or the disk was
+     * restored.
      */
     boolean isOfEarlierBoot(NodeId from, ElectionMessage message) {
-        Long known = identity(from);
+        Long known = findIdentity(from);
         return known != null && known == message.identity() && message.boot() < boot(from);
     }
 
     /** Stops counting a peer that has forgotten a vote, until it requests readmission. */
-    void addForgetful(NodeId id) {
+    void markVoteForgotten(NodeId id) {
         forgetful.add(id);
     }
 
@@ -100,21 +109,25 @@ final class Peers {
         return !Integer.valueOf(boot).equals(returnedBoots.put(id, boot));
     }
 
-    /** Whether votes and acknowledgements of this node may be counted: it is a voter, and its identity is on disk (R13). */
+    /**
+     * Returns whether votes and acknowledgements of this node may be counted: it is a voter, and its identity is on
+     * disk (R13).
+     */
     boolean isCountable(NodeId id) {
         return id.equals(node.self())
                 || (node.roster().votes(id)
-                        && identity(id) != null
+                        && findIdentity(id) != null
                         && !forgetful.contains(id)
                         && outbox.isDurable(identityWriteTickets.getOrDefault(id, 0L)));
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         state.nodes("links", node.connectedPeers());
         state.byNode("boots", "of", boots, (rec, boot) -> rec.with("number", boot), rec -> rec.integer("number"));
         state.byNode("heardNanos", "of", "number", lastHeardNanos);
         state.byNode("meetings", "of", "number", identityWriteTickets);
-        // both are saved only if they are not empty, so that recorded runs keep their fingerprints
+        // Both fields are saved only if they are not empty, so that recorded runs keep their fingerprints.
         if (state.optional("forgetful", !forgetful.isEmpty())) {
             state.nodes("forgetful", forgetful);
         } else {

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 /**
  * Answers the pre-votes of other nodes: would this node vote for the sender now (rule R9)? Nothing is written to disk.
  * A node that was told no is sent a yes as soon as the answer changes, without having to ask again.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class PreVotes {
     private final LocalNode node;
@@ -30,7 +32,7 @@ final class PreVotes {
     }
 
     void answer(NodeId from, int boot, PreCheck preVote, boolean wouldAgree) {
-        // a probe only tests the connection, so any answer will do
+        // A probe only tests the connection, so any answer will do.
         boolean probe = preVote.round() < 0;
         if (!wouldAgree && !probe) {
             refused.put(from, new Asked(boot, preVote.round()));
@@ -40,7 +42,10 @@ final class PreVotes {
         node.send(from, createAnswer(from, boot, preVote.round(), wouldAgree && !probe));
     }
 
-    /** Creates an answer, with the leader that this node knows, its barrier and its vote. */
+    /**
+     * Creates an answer, with the leader that this node knows, the time for which it still honours that leader's lease,
+     * and the term of its last vote.
+     */
     PreCheckAnswer createAnswer(NodeId to, int boot, long round, boolean yes) {
         boolean leads = leader.isSendingHeartbeats();
         boolean follows = !leads && follower.isFollowing();
@@ -60,6 +65,7 @@ final class PreVotes {
         refused.clear();
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         state.byNode(
                 "waiting",

@@ -11,8 +11,9 @@ import java.util.TreeSet;
 
 /**
  * Asks the leader to transfer the leadership to this node, if this node has a higher rank. The node must be eligible,
- * and must have been a follower for the hold-down time, with two-way links to a majority that includes the leader. It
- * never campaigns against an active leader, and the leader may make it wait longer: see {@link FlapDamping}.
+ * and must have been a follower for a configured time (the <i>hold-down</i>), with two-way links to a majority that
+ * includes the leader. It never campaigns against an active leader, and the leader may make it wait longer: see {@link
+ * FlapDamping}.
  */
 final class PreferredLeaderTakeover {
     static final String HOLD_DOWN = "HOLD-DOWN";
@@ -65,7 +66,8 @@ final class PreferredLeaderTakeover {
         answered.clear();
         answered.add(node.self());
         node.startTimer(PROBE, node.settings().timeoutNanos());
-        // negative rounds, so that no answer is mistaken for one to the nominator's pre-vote
+        // Probes use negative round numbers, so that their answers are not mistaken for answers to the nominator's
+        // pre-vote.
         node.sendToVoters(new PreCheck(-probeNumber, null));
     }
 
@@ -74,7 +76,7 @@ final class PreferredLeaderTakeover {
     }
 
     /** Handles the end of the hold-down, or of the pause after a refusal. */
-    void holdDownEnded(String whyIneligible) {
+    void onHoldDownEnded(String whyIneligible) {
         if (!outranksLeader()) {
             return;
         }
@@ -87,7 +89,10 @@ final class PreferredLeaderTakeover {
         sendProbe();
     }
 
-    /** Handles an answer to a probe; returns false if it is none. Any answer, yes or no, proves links in both directions. */
+    /**
+     * Handles an answer to a probe; returns false if the message answers a normal pre-vote. Any answer, yes or no,
+     * proves links in both directions.
+     */
     boolean handleProbeAnswer(NodeId from, PreCheckAnswer answer) {
         if (answer.round() >= 0) {
             return false;
@@ -105,7 +110,7 @@ final class PreferredLeaderTakeover {
     }
 
     /** Sends the next probe. If too few nodes answered the last one, the hold-down starts anew. */
-    void probeEnded() {
+    void onProbeTimeout() {
         if (!outranksLeader()) {
             return;
         }
@@ -128,6 +133,7 @@ final class PreferredLeaderTakeover {
         }
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         requestDue = state.flag("due", requestDue);
         probeNumber = state.number("probe", probeNumber);

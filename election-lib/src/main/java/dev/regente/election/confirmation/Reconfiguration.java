@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Changes the members of the cluster (rule R14). The first configuration comes from the settings. An active leader can
  * replace it by one whose majorities all overlap with the current ones. A node that is not the leader adopts the newest
- * configuration that it hears of.
+ * configuration that it hears of. A <i>disk</i> is a node's data directory.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Reconfiguration {
     private final LocalNode node;
@@ -46,7 +48,7 @@ final class Reconfiguration {
         this.greet = greet;
     }
 
-    /** The present configuration; null for that of the settings. */
+    /** Returns the present configuration; null for that of the settings. */
     @Nullable
     Configuration current() {
         return voter.record().configuration();
@@ -75,19 +77,19 @@ final class Reconfiguration {
         node.explain(belongs ? "members" : "no-member-any-more", "voters", current.voters());
     }
 
-    /** Whether this node was removed. */
+    /** Returns whether this node was removed. */
     boolean isRemoved() {
         Configuration current = current();
         return current != null && current.member(node.self()).isEmpty();
     }
 
     /** Handles a durable write. Once the configuration is on disk, messages carry its id. */
-    void durable(long durableTicket) {
+    void onDurable(long durableTicket) {
         if (ticket != 0 && ticket <= durableTicket) {
             ticket = 0;
             node.setStored(id());
             if (leader.isSendingHeartbeats()) {
-                tellAll();
+                sendConfigurationToAll();
             }
         }
     }
@@ -95,22 +97,23 @@ final class Reconfiguration {
     // ------------------------------------------------------------------ other nodes
 
     /** Sends the configuration to a node that may have another one, once it is durable here. */
-    void tell(NodeId peer) {
+    void sendConfiguration(NodeId peer) {
         Configuration current = current();
         if (current != null && ticket == 0) {
             node.send(
-                    peer, new NewMembers(current, voter.record().disk().peers().identity(peer)));
+                    peer, new NewMembers(current, voter.record().disk().peers().findIdentity(peer)));
         }
     }
 
-    private void tellAll() {
-        node.roster().ids().stream().filter(each -> !each.equals(node.self())).forEach(this::tell);
+    private void sendConfigurationToAll() {
+        node.roster().ids().stream().filter(each -> !each.equals(node.self())).forEach(this::sendConfiguration);
     }
 
     /**
-     * Whether to adopt this configuration: it must be newer, and this node must not be leading under its current one.
+     * Returns whether to adopt this configuration: it must be newer, and this node must not be leading under its
+     * current one.
      */
-    boolean accepts(Configuration other) {
+    boolean shouldAdopt(Configuration other) {
         return other.id().compareTo(id()) > 0 && !leader.isSendingHeartbeats();
     }
 
@@ -118,7 +121,7 @@ final class Reconfiguration {
     void install(Configuration next) {
         Roster before = node.roster();
         Configuration now = current();
-        // a node of release 0.3 forwards the same members without their history
+        // A node of release 0.3 forwards the same members without their history.
         boolean keepsHistory = now != null
                 && next.history().equals(History.NONE)
                 && next.version() == now.version()
@@ -128,11 +131,11 @@ final class Reconfiguration {
         node.setMembers(next.roster(node.self()));
         for (Configuration.Member each : next.members()) {
             boolean isNewVoter = each.votes() && !(before.contains(each.id()) && before.votes(each.id()));
-            // this node may have missed that the number was removed, and added again with another disk
+            // This node may have missed that the member was removed, and added again with another disk.
             long earlierDisk = now == null
                     ? 0
                     : now.member(each.id()).map(Configuration.Member::identity).orElse(0L);
-            boolean isOtherDisk = peers.identity(each.id()) != null && each.identity() != earlierDisk;
+            boolean isOtherDisk = peers.findIdentity(each.id()) != null && each.identity() != earlierDisk;
             if (each.identity() != 0 && (isNewVoter || isOtherDisk)) {
                 admit(each);
             }
@@ -148,7 +151,7 @@ final class Reconfiguration {
     /** Admits the disk that the configuration names for a new voter, which can then skip the checks for a new disk. */
     private void admit(Configuration.Member added) {
         if (!added.id().equals(node.self())) {
-            Long known = peers.identity(added.id());
+            Long known = peers.findIdentity(added.id());
             if (known == null || known != added.identity()) {
                 peers.replace(added.id(), added.identity());
             }
@@ -168,25 +171,28 @@ final class Reconfiguration {
     void stampWithTerm(long term) {
         Configuration current = current();
         if (current != null && node.enforces(Rule.MEMBERS_TAKE_TERM)) {
-            ticket = voter.storeConfiguration(current.inTerm(term));
+            ticket = voter.storeConfiguration(current.withTerm(term));
             storedBy.clear();
         }
     }
 
     /** Notes the configuration with which a voter has acknowledged this leader. */
-    void acknowledged(NodeId from, long term, Configuration.Id stored) {
+    void recordAck(NodeId from, long term, Configuration.Id stored) {
         if (current() != null && stored.equals(id()) && term == leader.leadTerm()) {
             storedBy.add(from);
         }
     }
 
-    /** Whether the given node has stored the current configuration, as far as the leader knows. */
+    /** Returns whether the given node has stored the current configuration, as far as the leader knows. */
     boolean isStoredBy(NodeId other) {
         return current() == null || storedBy.contains(other);
     }
 
-    /** The voters that must still store the present configuration in this term before the next change; empty if a majority has. */
-    Set<NodeId> awaited() {
+    /**
+     * Returns the voters that must still store the present configuration in this term before the next change; empty if
+     * a majority has.
+     */
+    Set<NodeId> findAwaitedVoters() {
         TreeSet<NodeId> missing = new TreeSet<>();
         int stored = 0;
         // The leader counts itself only if it has not voted in a higher term since (R12).
@@ -210,7 +216,7 @@ final class Reconfiguration {
 
     /** Starts a membership change. Returns the reason for a refusal, or null if the change has begun. */
     @Nullable
-    String change(List<Configuration.Member> next) {
+    String startChange(List<Configuration.Member> next) {
         Configuration now = current();
         if (!leader.holdsToken() || leader.isAwaitingAcks()) {
             return "does-not-lead";
@@ -218,7 +224,7 @@ final class Reconfiguration {
         if (node.settings().keepsNothing()) {
             return "keeps-nothing";
         }
-        Set<NodeId> awaited = now == null ? new TreeSet<>() : awaited();
+        Set<NodeId> awaited = now == null ? new TreeSet<>() : findAwaitedVoters();
         if (!awaited.isEmpty()) {
             return "not-stored-by " + awaited;
         }
@@ -226,9 +232,9 @@ final class Reconfiguration {
         for (Configuration.Member each : next) {
             boolean isNewVoter = each.votes()
                     && !(node.roster().contains(each.id()) && node.roster().votes(each.id()));
-            Long disk = diskOf(each, isNewVoter);
+            Long disk = chooseDiskIdentity(each, isNewVoter);
             if (disk == null) {
-                greet.accept(each.id()); // its greeting was lost
+                greet.accept(each.id()); // The member's greeting was lost, so ask for it again.
                 return "not-heard " + each.id();
             }
             identified.add(new Configuration.Member(each.id(), each.role(), each.priority(), each.address(), disk));
@@ -237,7 +243,7 @@ final class Reconfiguration {
         try {
             changed = now == null
                     ? new Configuration(leader.leadTerm(), 0, identified)
-                    : now.next(leader.leadTerm(), identified, voter.record().removedMembers());
+                    : now.next(leader.leadTerm(), identified, voter.record().collectRemovedMembers());
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
@@ -246,7 +252,7 @@ final class Reconfiguration {
         if (now == null && !changed.voters().equals(voters)) {
             return "the-first-change-keeps-the-voters";
         }
-        if (!Configuration.overlap(voters, changed.voters()) && node.enforces(Rule.ONE_VOTER_AT_A_TIME)) {
+        if (!Configuration.majoritiesOverlap(voters, changed.voters()) && node.enforces(Rule.ONE_VOTER_AT_A_TIME)) {
             return "more-than-one-voter";
         }
         if (changed.members().stream()
@@ -257,9 +263,9 @@ final class Reconfiguration {
         return null;
     }
 
-    /** The disk that the next configuration names for a member; null if this leader has not heard of it. */
-    private @Nullable Long diskOf(Configuration.Member member, boolean isNewVoter) {
-        Long known = peers.identity(member.id());
+    /** Returns the disk that the next configuration names for a member; null if this leader has not heard of it. */
+    private @Nullable Long chooseDiskIdentity(Configuration.Member member, boolean isNewVoter) {
+        Long known = peers.findIdentity(member.id());
         if (isNewVoter) {
             return member.identity() == 0 ? known : Long.valueOf(member.identity());
         }
@@ -273,6 +279,7 @@ final class Reconfiguration {
         return ticket != 0 || !storedBy.isEmpty();
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         ticket = state.number("ticket", ticket);
         state.nodes("storedBy", storedBy);

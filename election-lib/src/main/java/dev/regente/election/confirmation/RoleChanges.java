@@ -20,8 +20,10 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its leadership. The state of
- * each role is in {@link Follower}, {@link Candidate} and {@link Leader}, which do not know each other.
+ * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its leadership.
+ * The state of each role is in {@link Follower}, {@link Candidate} and {@link Leader}, which do not know each other.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class RoleChanges implements Nominator.Confirmation {
     static final String RETRY = "RETRY";
@@ -82,7 +84,7 @@ final class RoleChanges implements Nominator.Confirmation {
             follower.endStartGrace();
             node.stopTimer(Follower.START_GRACE);
             endCandidacy();
-            leaderBecameActive();
+            onLeaderActive();
             takeover.restart();
         }
     }
@@ -95,8 +97,11 @@ final class RoleChanges implements Nominator.Confirmation {
         node.stopTimer(RETRY);
     }
 
-    /** Handles a new active leader, which may be this node. R11: the back-off is reset only after a leadership has lasted. */
-    private void leaderBecameActive() {
+    /**
+     * Handles a new active leader, which may be this node. R11: the back-off is reset only after a leadership has
+     * lasted.
+     */
+    private void onLeaderActive() {
         candidate.setRelease(null);
         stagger.stop();
         node.stopTimer(RETRY);
@@ -119,7 +124,7 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Ends the wait after a start early, if all voters have sent greetings and none of them follows a leader. */
     void endStartGraceIfAllGreeted() {
         if (node.started()
-                && eligibility.whyMute() == null
+                && eligibility.findNonVotingReason() == null
                 && follower.nodesWithoutLeader().containsAll(node.otherVoters())
                 && !follower.isFollowing()) {
             endStartGrace("no-leader-at-start");
@@ -136,9 +141,10 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /** Suspects a leader that has been silent for the timeout. */
-    void leaderTimedOut() {
+    void onLeaderTimeout() {
         if (follower.isFollowing()) {
-            // a dead leader's connection may stay open for long: do not ask it to campaign before it is heard again
+            // A dead leader's connection may stay open for a long time. Treat it as disconnected, so that it is not
+            // asked to campaign before it is heard again.
             node.connectedPeers().remove(follower.leader());
         }
         suspectLeader("silent");
@@ -148,7 +154,7 @@ final class RoleChanges implements Nominator.Confirmation {
     void suspectLeader(String reason) {
         if (!leader.holdsToken()) {
             if (follower.isFollowing()) {
-                stagger.leaderLost(follower.leader());
+                stagger.onLeaderLost(follower.leader());
             }
             follower.suspectLeader(reason);
             takeover.stop();
@@ -158,7 +164,10 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Handles a release, which shows that a leader has given up (R8). Only that of the followed leader has an effect. */
+    /**
+     * Handles a release, which shows that a leader has given up (R8). It has an effect only if it comes from the leader
+     * that this node follows.
+     */
     void handleRelease(NodeId sender, Release release) {
         if (release != null && follower.isFollowing(release.leader(), release.term())) {
             candidate.setRelease(release);
@@ -194,19 +203,19 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /** Starts the nomination that this node has postponed in favour of higher-ranked nodes. */
-    void takeTurn() {
+    void startPostponedNomination() {
         stagger.stop();
         startNomination();
     }
 
     /** Tries again soon after a peer has connected: an election that failed without it may succeed with it. */
-    void peerConnected() {
+    void onPeerConnected() {
         if (maySeekLeader() && !candidate.isCampaigning()) {
             node.host().startTimer(RETRY, 0, node.settings().heartbeatNanos());
         }
     }
 
-    /** R11: tries again after a random time whose bound doubles with each failure. */
+    /** Tries again after a random time whose bound doubles with each failure (rule R11). */
     @Override
     public void backOff(String reason) {
         long longest = longestBackOffNanos();
@@ -236,7 +245,7 @@ final class RoleChanges implements Nominator.Confirmation {
         countVotes();
     }
 
-    /** Sends VOTE again, or starts the campaign if it waited for the end of this node's own barrier. */
+    /** Sends VOTE again, or starts the campaign if it waited for the end of the previous leader's lease. */
     void continueCampaign() {
         if (candidate.isWaitingForBarrier()) {
             campaign();
@@ -250,7 +259,7 @@ final class RoleChanges implements Nominator.Confirmation {
         if (!node.votes()) {
             return;
         }
-        // the successor that a resigning leader names may be no member in this node's configuration
+        // The successor that a resigning leader names may be no member in this node's configuration.
         if (!node.roster().contains(from) || node.roster().member(from).role() != Roster.Role.VOTER) {
             node.explain("refused-vote", "from", from, "reason", "may-not-lead");
             return;
@@ -261,7 +270,7 @@ final class RoleChanges implements Nominator.Confirmation {
             voter.refuse(from, boot, vote, 0);
             return;
         }
-        String mute = eligibility.whyMute();
+        String mute = eligibility.findNonVotingReason();
         if (mute != null) {
             node.explain(Explanation.NON_VOTING, "reason", mute);
             voter.refuse(from, boot, vote, 0);
@@ -273,7 +282,7 @@ final class RoleChanges implements Nominator.Confirmation {
         boolean losesTie = vote.term() == candidate.term() && node.roster().outranks(from, node.self());
         boolean isRival = candidate.term() > 0 || leader.isSendingHeartbeats();
         if ((promised > before || losesTie) && isRival) {
-            node.deadlines().overtaken(vote.term());
+            node.deadlines().recordOvertaken(vote.term());
         }
         if ((promised > before || losesTie) && node.deadlines().isSlow() && (isRival || follower.isSuspected())) {
             giveWayTo(from);
@@ -283,13 +292,13 @@ final class RoleChanges implements Nominator.Confirmation {
             handleVoterInHigherTerm(node.self());
         }
         if (candidate.term() > 0 && promised > candidate.term()) {
-            campaignFailed("promised-to-" + from);
+            onCampaignFailed("promised-to-" + from);
         }
     }
 
     /**
-     * R11: pauses long enough for another candidate to win, even at its second attempt. Otherwise slow campaigns would
-     * keep overtaking each other.
+     * Pauses long enough for another candidate to win, even at its second attempt (rule R11). Otherwise slow campaigns
+     * would keep overtaking each other.
      */
     private void giveWayTo(NodeId other) {
         node.explain("gives-way", "to", other);
@@ -317,12 +326,12 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /** Ends a campaign, or the wait for acknowledgements after it, at its deadline. */
-    void campaignTimedOut() {
-        node.deadlines().missedTerm(candidate.term());
-        campaignFailed("deadline");
+    void onCampaignTimeout() {
+        node.deadlines().recordMissedTerm(candidate.term());
+        onCampaignFailed("deadline");
     }
 
-    void campaignFailed(String reason) {
+    void onCampaignFailed(String reason) {
         boolean won = leader.isAwaitingAcks();
         candidate.end();
         node.explain("campaign-failed", "reason", reason, "won", won);
@@ -336,19 +345,19 @@ final class RoleChanges implements Nominator.Confirmation {
             // The new term did not become active. The old token stays valid until its lease expires.
             node.explain("renewal-failed", "token", leader.token());
         } else if (voter.promisedTerm() > leader.leadTerm()) {
-            // this node has voted for itself in the term that failed
+            // This node has voted for itself in the term that failed.
             leader.addVoterInHigherTerm(node.self());
         }
     }
 
-    /** The highest term in which this voter has voted for this node, as far as it still counts; 0 if none. */
-    long termPromisedBy(NodeId voterId) {
+    /** Returns the highest term in which this voter has voted for this node, as far as it still counts; 0 if none. */
+    long findTermPromisedBy(NodeId voterId) {
         return Math.max(
                 candidate.grantedBy().contains(voterId) ? candidate.term() : 0,
                 leader.hasAck(voterId) ? leader.leadTerm() : 0);
     }
 
-    /** R13: discards the vote and the acknowledgements of a peer that has lost its record of them. */
+    /** Discards the vote and the acknowledgements of a peer that has lost its record of them (rule R13). */
     void discardVotes(NodeId peer) {
         candidate.discardVote(peer);
         leader.discardAcks(peer);
@@ -356,15 +365,17 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ leading
 
-    /** Starts to lead in a term that a majority has voted for. A majority must acknowledge it before it becomes active. */
+    /**
+     * Starts to lead in a term that a majority has voted for. A majority must acknowledge it before it becomes active.
+     */
     private void startWonTerm(long term) {
         node.startTimer(
                 Candidate.DEADLINE,
                 node.settings().timeoutNanos() + node.settings().barrierNanos());
         members.stampWithTerm(term);
-        leader.win(term, candidate.release());
+        leader.beginWonTerm(term, candidate.release());
         if (leader.token() == term) {
-            // the term is active already only if the rule ACKS_BEFORE_ACTIVE is off
+            // The term is active already only if the rule ACKS_BEFORE_ACTIVE is off.
             handleActivation();
         }
     }
@@ -377,7 +388,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Counts the acknowledgements again after the identity of a peer became durable. */
     void countAcks() {
-        if (leader.isAwaitingAcks() && leader.countAcks()) {
+        if (leader.isAwaitingAcks() && leader.updateLeaseFromAcks()) {
             handleActivation();
         }
     }
@@ -385,12 +396,12 @@ final class RoleChanges implements Nominator.Confirmation {
     private void handleActivation() {
         node.stopTimer(Candidate.DEADLINE);
         follower.endStartGrace();
-        leaderBecameActive();
+        onLeaderActive();
         takeover.stop();
         nominator.stop();
         follower.follow(node.self(), leader.leadTerm());
         damping.recordLeader(node.self());
-        // sent at once, so that the other nodes know the leader without waiting for the next round
+        // Send heartbeats at once, so that the other nodes know the leader without waiting for the next round.
         leader.sendHeartbeats();
     }
 
@@ -414,7 +425,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** R12: campaigns for a higher term while the old lease runs on. */
+    /** Campaigns for a higher term while the old lease runs on (rule R12). */
     private void renew() {
         if (leader.holdsToken() && !leader.isAwaitingAcks() && !candidate.isCampaigning()) {
             node.explain("renews", "token", leader.token(), "above", candidate.highestTerm());
@@ -423,12 +434,12 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * R12: steps down if too many voters have voted in a higher term than the lead term, else renews it with the next
-     * heartbeat.
+     * Steps down if too many voters have voted in a higher term than the lead term, else renews it with the next
+     * heartbeat (rule R12).
      */
     void handleVoterInHigherTerm(NodeId voterId) {
         if (!node.enforces(Rule.RENEW_FOR_STRAGGLERS) || candidate.term() > 0) {
-            // while a renewal runs, the higher vote may belong to it
+            // While a renewal runs, the higher vote may belong to it.
             return;
         }
         leader.addVoterInHigherTerm(voterId);
@@ -437,12 +448,12 @@ final class RoleChanges implements Nominator.Confirmation {
                 endLead(Reason.SUPERSEDED);
                 follower.startLeaderTimeout();
             } else {
-                campaignFailed("superseded");
+                onCampaignFailed("superseded");
             }
         } else if (!leader.holdsToken() && !leader.canReachQuorumAmong(node.connectedPeers())) {
-            // the voters that granted the win have voted in a higher term since, and no other voter can be reached to
-            // acknowledge it. Waiting for the others would cost two timeouts and a lease. Like a renewal, the next term
-            // needs no pre-vote
+            // The voters that elected this node have since voted in a higher term, and no other voter can be reached to
+            // acknowledge the won term. Waiting would cost two timeouts and a lease, so campaign again at once. Like a
+            // renewal, this needs no pre-vote.
             node.explain("campaigns-above", "term", leader.leadTerm(), "promised", candidate.highestTerm());
             leader.end(Reason.QUORUM_LOST);
             campaign();
@@ -451,9 +462,12 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ other members
 
-    /** R14: adopts a newer configuration. A running campaign ends, because its votes were counted under the old one. */
+    /**
+     * Adopts a newer configuration (rule R14). A running campaign ends, because its votes were counted under the old
+     * one.
+     */
     void changeMembers(Configuration newer) {
-        if (members.accepts(newer)) {
+        if (members.shouldAdopt(newer)) {
             members.install(newer);
             endCandidacy();
             if (node.started()) {
@@ -464,8 +478,8 @@ final class RoleChanges implements Nominator.Confirmation {
 
     // ------------------------------------------------------------------ the end of a leadership
 
-    /** R7: ends a leadership that has run out. It may have been extended since the timer fired. */
-    void leadExpired() {
+    /** Ends a leadership that has run out (rule R7). It may have been extended since the timer fired. */
+    void onLeaseTimer() {
         if (leader.isExpired() && !node.enforces(Rule.HEARTBEATS_STOP)) {
             leader.revoke(Reason.QUORUM_LOST);
         } else if (leader.isExpired()) {
@@ -479,7 +493,7 @@ final class RoleChanges implements Nominator.Confirmation {
         boolean led = leader.holdsToken();
         candidate.end();
         leader.end(reason);
-        // This node's own barrier protected only the leadership that has just ended.
+        // As a voter, this node no longer needs to honour its own lease, which has just ended.
         voter.applyRelease(new Release(node.self(), leader.leadTerm()));
         node.stopTimer(STABLE);
         if (led) {
@@ -490,7 +504,10 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** R8: gives up the leadership, or the won term, and tells all nodes that its barriers have ended. */
+    /**
+     * Gives up the leadership, or the won term, and tells all nodes that they need not honour its lease any longer
+     * (rule R8).
+     */
     void resign(Reason reason) {
         candidate.end();
         nominator.stop();
@@ -500,8 +517,8 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** R1: gives up the leadership, because this node cannot vote any more. */
-    void storageFailed() {
+    /** Gives up the leadership, because this node cannot vote any more (rule R1). */
+    void onStorageFailure() {
         if (leader.isSendingHeartbeats()) {
             endLeadAndNotify(Reason.STORAGE_FAILED);
         }
@@ -567,25 +584,26 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Saves or restores the state. The names must not change: recorded runs contain them. */
     void fields(StateFields state) {
         state.part("preChecks", preVotes::fields);
-        state.part("watch", follower::startGraceFields);
+        state.part("watch", follower::saveOrRestoreStartGrace);
         state.part("following", follower::fields);
-        state.part("standing", this::candidateFields);
+        state.part("standing", this::saveOrRestoreCandidate);
         state.part("candidacy", candidate::fields);
         state.part("tenure", leader::fields);
         state.part("preempting", takeover::fields);
         state.part("damping", damping::fields);
         stagger.fields(state);
-        state.value("nominator", nominator, each -> StateFields.save(each.name(), each::fields), this::restored);
+        state.value(
+                "nominator", nominator, each -> StateFields.save(each.name(), each::fields), this::restoreNominator);
     }
 
-    private Nominator restored(Value saved) {
+    private Nominator restoreNominator(Value saved) {
         StateFields.restore(saved, nominator::fields);
         return nominator;
     }
 
-    private void candidateFields(StateFields state) {
+    private void saveOrRestoreCandidate(StateFields state) {
         eligibility.fields(state);
-        candidate.observedFields(state);
+        candidate.saveOrRestoreObserved(state);
         termFloor = state.number("termFloor", termFloor);
         failures = state.integer("failures", failures);
     }

@@ -8,7 +8,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's durable votes, written as one record before any message that depends on them is sent.
+ * A voter's durable votes, written as one record before any message that depends on them is sent. A <i>disk</i> is a
+ * node's data directory, and a <i>barrier</i> is the period after acknowledging a leader in which a voter supports no
+ * other node.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * @param promisedTerm the highest term in which this node has voted or acknowledged, 0 if none. It supports no lower
  *     term
@@ -38,7 +42,7 @@ public record TermRecord(
      *
      * @param self the node
      * @param identity the random number of the data directory
-     * @param boot raised at every start
+     * @param boot the number of times the node has started
      * @param peers the identities of the other nodes, as first met
      * @param admitted whether this disk may vote
      * @param replacing whether it has asked to replace a lost disk, and was not admitted since
@@ -60,16 +64,16 @@ public record TermRecord(
          */
         static final int LEAP = 1_000_000;
 
-        Disk afterBoot() {
+        Disk withNextBoot() {
             return new Disk(self, identity, boot + 1, peers, admitted, replacing, copy, returned);
         }
 
-        Disk admit() {
+        Disk asAdmitted() {
             return new Disk(self, identity, boot, peers, true, false, copy, false);
         }
 
         /** Marks that this disk asks to replace a lost one. From then on it cannot be admitted in another way. */
-        Disk replace() {
+        Disk asReplacing() {
             return new Disk(self, identity, boot, peers, admitted, true, copy, returned);
         }
 
@@ -94,7 +98,7 @@ public record TermRecord(
         }
     }
 
-    /** The record of a node that never voted. */
+    /** Returns the record of a node that never voted. */
     static TermRecord empty(NodeId self, long identity) {
         return new TermRecord(
                 0,
@@ -107,27 +111,34 @@ public record TermRecord(
                 Conflicts.NONE);
     }
 
-    /** How many times the node has started. */
+    /** Returns how many times the node has started. */
     public int boot() {
         return disk.boot;
     }
 
     /** Returns the ids of former members. The known disks are included, because release 0.3 kept no history. */
-    public Set<NodeId> removedMembers() {
+    public Set<NodeId> collectRemovedMembers() {
         Set<NodeId> removed = new TreeSet<>();
         if (configuration != null) {
             removed.addAll(configuration.history().removed());
-            removed.addAll(disk.peers.nodes());
+            removed.addAll(disk.peers.listNodes());
             removed.add(disk.self);
             configuration.members().forEach(each -> removed.remove(each.id()));
         }
         return removed;
     }
 
-    TermRecord afterBoot(long barrierNanos) {
+    TermRecord withNextBoot(long barrierNanos) {
         long longest = Math.max(leaseNanos, barrierNanos);
         return new TermRecord(
-                promisedTerm, promisedTo, ackedTerm, ackedLeader, longest, disk.afterBoot(), configuration, conflicts);
+                promisedTerm,
+                promisedTo,
+                ackedTerm,
+                ackedLeader,
+                longest,
+                disk.withNextBoot(),
+                configuration,
+                conflicts);
     }
 
     TermRecord with(Disk other) {
@@ -149,11 +160,14 @@ public record TermRecord(
         return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
-    /** Admits a new disk in the place of a lost one. It votes in no term up to the highest that the others have promised. */
-    TermRecord replacingLostDisk(long term, long barrierNanos) {
+    /**
+     * Admits a new disk in the place of a lost one. It votes in no term up to the highest that the others have
+     * promised.
+     */
+    TermRecord asReplacementOfLostDisk(long term, long barrierNanos) {
         // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.
         Conflicts kept = disk.returned ? conflicts : Conflicts.NONE;
-        return new TermRecord(term, null, 0, null, barrierNanos, disk.admit(), configuration, kept);
+        return new TermRecord(term, null, 0, null, barrierNanos, disk.asAdmitted(), configuration, kept);
     }
 
     /** Replaces the configuration. */
@@ -178,7 +192,7 @@ public record TermRecord(
                 .with("boot", disk.boot)
                 .with("admitted", disk.admitted)
                 .with("peers", new Value.Seq(disk.peers.records()));
-        // left out unless they are set, which is rare
+        // The following fields are rarely set, and are omitted otherwise.
         rec = disk.replacing ? rec.with("replacing", true) : rec;
         rec = disk.copy != 0 ? rec.with("copy", disk.copy) : rec;
         rec = disk.returned ? rec.with("returned", true) : rec;
@@ -189,7 +203,7 @@ public record TermRecord(
     /**
      * Reads a record from the plain data of {@link #toValue}.
      *
-     * @throws IllegalArgumentException if it is something else
+     * @throws IllegalArgumentException if the value is not a term record
      */
     public static TermRecord fromValue(Value value) {
         if (!(value instanceof Value.Rec rec) || !rec.name().equals("term-record")) {
@@ -198,7 +212,7 @@ public record TermRecord(
         KnownDisks peers = KnownDisks.NONE;
         for (Value each : rec.seq("peers")) {
             Value.Rec peer = (Value.Rec) each;
-            peers = peers.with(peer.node("node"), peer.num("identity"), KnownDisks.returnedBoot(peer));
+            peers = peers.with(peer.node("node"), peer.num("identity"), KnownDisks.findRestoredBoot(peer));
         }
         return new TermRecord(
                 rec.num("promisedTerm"),

@@ -25,7 +25,9 @@ import dev.regente.election.protocol.Rule;
  * <i>quarantine</i> (R5).
  *
  * <p>The record in memory may be ahead of the one on disk. That is safe, because a message that depends on a write
- * waits in the {@link Outbox} until the write is durable.
+ * waits in the {@link Outbox} until the write is durable. The node's data directory is called its <i>disk</i>.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Voter {
     private final LocalNode node;
@@ -33,8 +35,8 @@ final class Voter {
 
     private TermRecord record;
     /**
-     * The highest term in which a leader was acknowledged. It is lower than in the record while that contains a vote that
-     * was not acknowledged yet. After a restart the two cannot be told apart, and the vote counts as acknowledged.
+     * The highest term in which a leader was acknowledged. It is lower than in the record while that contains a vote
+     * that was not acknowledged yet. After a restart the two cannot be told apart, and the vote counts as acknowledged.
      */
     private long ackedTerm;
     /** If set, this voter helps only {@link #barrierLeader} until {@link #barrierUntilNanos}. */
@@ -82,30 +84,33 @@ final class Voter {
     }
 
     /**
-     * R5: starts the quarantine, unless this node has never voted. A voter without a disk cannot know whether it has,
-     * so it always waits, except if it is the only voter.
+     * Starts the quarantine, unless this node has never voted (rule R5). A voter without a disk cannot know whether it
+     * has, so it always waits, except if it is the only voter.
      */
     void start(TermRecord restored) {
         boolean mayHavePromised = restored.promisedTerm() > 0
                 || (node.settings().keepsNothing()
                         && node.votes()
                         && !node.otherVoters().isEmpty());
-        record = restored.afterBoot(node.settings().barrierNanos());
+        record = restored.withNextBoot(node.settings().barrierNanos());
         ackedTerm = record.ackedTerm();
-        quarantine(mayHavePromised ? record.leaseNanos() : 0, record.ackedLeader());
+        startQuarantine(mayHavePromised ? record.leaseNanos() : 0, record.ackedLeader());
         outbox.write(record, Next.step(Kind.STARTED, 0, 0));
     }
 
     // ------------------------------------------------------------------ the barrier
 
-    private void quarantine(long nanos, NodeId lastLeader) {
+    private void startQuarantine(long nanos, NodeId lastLeader) {
         quarantineUntilNanos = node.now() + nanos;
         if (nanos > 0 && node.enforces(Rule.QUARANTINE)) {
             startBarrier(lastLeader, 0, nanos);
         }
     }
 
-    /** How much longer a voter without a disk supports nobody after its start; 0 afterwards, and for other voters. */
+    /**
+     * Returns how much longer a voter without a disk supports nobody after its start; 0 afterwards, and for other
+     * voters.
+     */
     long waitAfterStartNanos(long nowNanos) {
         boolean barsAll = node.settings().keepsNothing() && hasBarrier && barrierLeader == null;
         return barsAll ? Math.max(0, barrierUntilNanos - nowNanos) : 0;
@@ -118,32 +123,36 @@ final class Voter {
         barrierUntilNanos = node.now() + nanos;
     }
 
-    /** How long a barrier still prevents this voter from helping the given node; 0 if none does. */
+    /** Returns how long a barrier still prevents this voter from helping the given node; 0 if none does. */
     long barredNanos(NodeId who) {
         return !hasBarrier || who.equals(barrierLeader) ? 0 : Math.max(0, barrierUntilNanos - node.now());
     }
 
-    /** How long a barrier bars the given node; 0 if this rule is off, except in the quarantine after a restart. */
+    /**
+     * Returns how long a barrier bars the given node; 0 if this rule is off, except in the quarantine after a restart.
+     */
     private long barredNanos(NodeId who, Rule rule) {
         return barrierTerm == 0 || node.enforces(rule) ? barredNanos(who) : 0;
     }
 
-    /** R2: how long a barrier still prevents a campaign of this node itself. */
-    long barredForOwnCampaign() {
+    /** Returns how long a barrier still prevents a campaign of this node itself (rule R2). */
+    long barredNanosForOwnCampaign() {
         return barredNanos(node.self(), Rule.BARRIER_ON_VOTE);
     }
 
-    /** The leader that the running barrier protects, or null. */
+    /** Returns the leader that the running barrier protects, or null. */
     NodeId barrierLeader() {
         return hasBarrier && barrierUntilNanos - node.now() > 0 ? barrierLeader : null;
     }
 
-    Explanation withBarrier(Explanation why, long barredNanos) {
+    Explanation addBarrierDetails(Explanation why, long barredNanos) {
         return why.with("barrier", barrierLeader == null ? "quarantine" : barrierLeader)
                 .with("remainingMillis", LocalNode.millis(barredNanos));
     }
 
-    /** R8: ends the barrier if the release has exactly its leader and term, and there is no vote in a higher term. */
+    /**
+     * Ends the barrier if the release has exactly its leader and term, and there is no vote in a higher term (rule R8).
+     */
     void applyRelease(Release release) {
         if (release == null
                 || !hasBarrier
@@ -159,7 +168,10 @@ final class Voter {
         }
     }
 
-    /** The longest barrier for the record. A longer lease of an earlier configuration counts until its quarantine ends. */
+    /**
+     * Returns the longest barrier for the record. A longer lease of an earlier configuration counts until its
+     * quarantine ends.
+     */
     private long longestBarrierNanos() {
         return quarantineUntilNanos - node.now() > 0
                 ? record.leaseNanos()
@@ -168,7 +180,7 @@ final class Voter {
 
     // ------------------------------------------------------------------ votes
 
-    /** R1 and R2: votes in the term of another node's VOTE, or refuses. */
+    /** Votes in the term of another node's VOTE, or refuses (rules R1 and R2). */
     void handleVote(NodeId from, int boot, Vote vote) {
         applyRelease(vote.release());
         long term = vote.term();
@@ -183,35 +195,35 @@ final class Voter {
         } else if (retry) {
             outbox.send(from, granted);
         } else if (node.enforces(Rule.PROMISE_DURABLE)) {
-            promise(term, from, Next.send(from, granted, term));
+            storeVote(term, from, Next.send(from, granted, term));
         } else {
-            promise(term, from, Next.send(null, null, term));
+            storeVote(term, from, Next.send(null, null, term));
             node.send(from, granted);
         }
     }
 
     /**
-     * R1: votes in the term of this node's own campaign. The requests for other votes are sent once this vote is
+     * Votes in the term of this node's own campaign (rule R1). The requests for other votes are sent once this vote is
      * durable.
      */
     void voteForSelf(long term) {
-        promise(term, node.self(), Next.step(Kind.VOTES, term, 0));
+        storeVote(term, node.self(), Next.step(Kind.VOTES, term, 0));
     }
 
-    private void promise(long term, NodeId to, Next next) {
+    private void storeVote(long term, NodeId to, Next next) {
         Invariant.check(
                 term > promisedTerm() || !node.enforces(Rule.PROMISE_ONCE),
                 "promises-only-grow",
                 "cannot vote in term " + term + " after voting in term " + promisedTerm());
-        // the acknowledgement of the candidate's first heartbeat is written with the vote, which saves a second
-        // write. It may be on disk early, because no barrier for another node runs now (R3, R5)
+        // The acknowledgement of the candidate's first heartbeat is written with the vote, which saves a second
+        // write. It may be on disk early, because no barrier for another node runs now (R3, R5).
         record = record.withAck(term, to, longestBarrierNanos());
         outbox.write(record, next);
     }
 
     void refuse(NodeId from, int boot, Vote vote, long barred) {
         Explanation why = Explanation.of("refused-vote", "term", vote.term(), "from", from, "promised", promisedTerm());
-        Explanation explanation = barred > 0 ? withBarrier(why, barred) : why;
+        Explanation explanation = barred > 0 ? addBarrierDetails(why, barred) : why;
         node.host().explain(writeFailed ? explanation.with("storage", "failed") : explanation);
         node.send(from, new VoteRefused(boot, vote.term(), promisedTerm(), barrierLeader(), barred));
     }
@@ -219,7 +231,7 @@ final class Voter {
     // ------------------------------------------------------------------ acknowledgements
 
     /**
-     * R3: acknowledges a leader's heartbeat as soon as the record is durable, or refuses it.
+     * Acknowledges a leader's heartbeat as soon as the record is durable, or refuses it (rule R3).
      *
      * @return false if it is refused
      */
@@ -237,7 +249,7 @@ final class Voter {
         long barred = refused ? 0 : barredNanos(leader, Rule.BARRIER_ON_ACK);
         if (refused || barred > 0) {
             Explanation why = Explanation.of("refused-heartbeat", "term", term, "from", leader);
-            node.host().explain(refused ? why.with("promised", promisedTerm()) : withBarrier(why, barred));
+            node.host().explain(refused ? why.with("promised", promisedTerm()) : addBarrierDetails(why, barred));
             node.send(leader, new HeartbeatNack(boot, term, promisedTerm(), barred));
             return false;
         }
@@ -250,7 +262,9 @@ final class Voter {
         return true;
     }
 
-    /** R3: acknowledges this node's own heartbeat. A leader is a voter too, and bound by its own vote and barrier. */
+    /**
+     * Acknowledges this node's own heartbeat (rule R3). A leader is a voter too, and bound by its own vote and barrier.
+     */
     void ackSelf(long term, long stampNanos) {
         if (writeFailed || term < promisedTerm() || barredNanos(node.self(), Rule.BARRIER_ON_ACK) > 0) {
             return;
@@ -263,9 +277,11 @@ final class Voter {
         }
     }
 
-    /** Starts the barrier when a heartbeat arrives, and updates the record. Returns false if the record must be written. */
+    /**
+     * Starts the barrier when a heartbeat arrives, and updates the record. Returns false if the record must be written.
+     */
     private boolean acknowledge(NodeId leader, long term) {
-        if (node.settings().leased()) {
+        if (node.settings().isLeased()) {
             startBarrier(leader, term, node.settings().barrierNanos());
         }
         ackedTerm = term;
@@ -285,23 +301,23 @@ final class Voter {
 
     /** Admits this disk as a voter. That is durable before the first vote or acknowledgement leaves. */
     void admit() {
-        write(record.disk().admit());
+        write(record.disk().asAdmitted());
     }
 
     /**
-     * Records that this disk asks to replace a lost one. This must be known after a restart: once the others know this disk,
-     * their greetings do not show any more that it had a predecessor.
+     * Records that this disk asks to replace a lost one. This must be known after a restart: once the others know this
+     * disk, their greetings do not show any more that it had a predecessor.
      */
-    void replace() {
+    void markReplacing() {
         if (!record.disk().replacing()) {
-            write(record.disk().replace());
+            write(record.disk().asReplacing());
         }
     }
 
     /** Records that this disk was restored from an older copy, and raises the boot number. */
     void markReturned() {
-        // also a disk that was not admitted when it was copied may have voted since
-        write(record.disk().admit().returned(record.disk().copy()));
+        // Even a disk that was not yet admitted when it was copied may have voted since.
+        write(record.disk().asAdmitted().returned(record.disk().copy()));
         node.setBoot(node.identity(), record.boot());
     }
 
@@ -316,7 +332,7 @@ final class Voter {
         node.setBoot(node.identity(), record.boot());
     }
 
-    /** Whether this disk is a restored copy, or another process has used a copy of it. */
+    /** Returns whether this disk is a restored copy, or another process has used a copy of it. */
     boolean isCopy() {
         return (record.disk().copy() != 0 || hasClone) && node.enforces(Rule.MUTE_WHEN_RETURNED);
     }
@@ -327,8 +343,8 @@ final class Voter {
      */
     void admitAbove(long term, long leaseNanos) {
         Kind kind = record.disk().returned() ? Kind.UP_TO_DATE : Kind.REPLACED;
-        record = record.replacingLostDisk(Math.max(term, promisedTerm()), leaseNanos);
-        quarantine(leaseNanos, null);
+        record = record.asReplacementOfLostDisk(Math.max(term, promisedTerm()), leaseNanos);
+        startQuarantine(leaseNanos, null);
         outbox.write(record, Next.step(kind, 0, 0));
     }
 
@@ -342,13 +358,13 @@ final class Voter {
         write(record.disk().withPeer(peer, identity, boot));
     }
 
-    /** R14: stores the members. Returns the ticket of the write. */
+    /** Stores the members (rule R14). Returns the ticket of the write. */
     long storeConfiguration(Configuration configuration) {
         record = record.with(configuration);
         return outbox.write(record, Next.NOTHING);
     }
 
-    /** R15: stores the conflicts with other nodes' membership histories. */
+    /** Stores the conflicts with other nodes' membership histories (rule R15). */
     void storeConflicts(Conflicts conflicts) {
         record = record.with(conflicts);
         outbox.write(record, Next.NOTHING);
@@ -361,6 +377,7 @@ final class Voter {
 
     // ------------------------------------------------------------------ state
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         record = state.value("record", record, TermRecord::toValue, TermRecord::fromValue);
         ackedTerm = state.number("ackedTerm", ackedTerm);
@@ -370,7 +387,7 @@ final class Voter {
         barrierUntilNanos = state.number("barrierUntilNanos", barrierUntilNanos);
         quarantineUntilNanos = state.number("quarantineUntilNanos", quarantineUntilNanos);
         writeFailed = state.flag("mute", writeFailed);
-        // saved only if it is true, so that recorded runs keep their fingerprints
+        // This field is saved only if it is true, so that recorded runs keep their fingerprints.
         hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
         outbox.fields(state);
     }

@@ -139,7 +139,7 @@ public final class JdbcGuard {
     /** Finds the table through a borrowed connection, which must not have used its transaction yet. */
     private Table findTable(DataSource database, Connection connection, TablePlace where) throws SQLException {
         TenantTables tables = Tables.of(database, connection, where);
-        Table known = tables.known(connection, where.qualify(table));
+        Table known = tables.findCached(connection, where.qualify(table));
         if (known != null) {
             return known;
         }
@@ -183,7 +183,7 @@ public final class JdbcGuard {
     public Runnable admitAtCommit(DataSource database, Connection connection, long token, Duration limit)
             throws SQLException {
         checkTransaction(connection, token);
-        Table known = Tables.of(database, connection, place).known(connection, place.qualify(table));
+        Table known = Tables.of(database, connection, place).findCached(connection, place.qualify(table));
         TokenRow row = new TokenRow(
                 known == null ? rowInConnectionSchema().table() : known, resource, computeStatementTimeout(limit));
         Runnable endLimit = IdleLimit.set(connection, limit);
@@ -257,7 +257,7 @@ public final class JdbcGuard {
             try {
                 row.admit(connection, token);
             } catch (SQLException e) {
-                throw row.table().explain(e);
+                throw row.table().explainIfMissing(e);
             }
         }
 

@@ -124,7 +124,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     private String chooseLatestRowPrefix(Connection connection) throws SQLException {
         String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";
         boolean isOn = Dialect.isMariaDb(connection)
-                && Sql.limited(connection, waitSeconds, sql, new Object[0], show -> {
+                && Sql.runWithTimeout(connection, waitSeconds, sql, new Object[0], show -> {
                     try (ResultSet row = show.executeQuery()) {
                         return row.next() && "ON".equals(row.getString(2));
                     }
@@ -163,7 +163,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private OptionalLong queryFirstLong(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.limited(connection, waitSeconds, sql, values, select -> {
+        return Sql.runWithTimeout(connection, waitSeconds, sql, values, select -> {
             try (ResultSet row = select.executeQuery()) {
                 return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
             }
@@ -171,6 +171,6 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private boolean update(Connection connection, String sql, Object... values) throws SQLException {
-        return Sql.limited(connection, waitSeconds, sql, values, update -> update.executeUpdate() == 1);
+        return Sql.runWithTimeout(connection, waitSeconds, sql, values, update -> update.executeUpdate() == 1);
     }
 }

@@ -60,7 +60,9 @@ public final class AtomicFiles {
         }
     }
 
-    /** Returns the permissions for a new file, such as {@code rw-------}; none if the file system does not support them. */
+    /**
+     * Returns the permissions for a new file, such as {@code rw-------}; none if the file system does not support them.
+     */
     public static FileAttribute<?>[] permissions(Path file, String permissions) {
         boolean posix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix

@@ -4,12 +4,12 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * A mutual exclusion lock for the whole JVM, across class loaders. Take it before you open a file that this process may have
- * locked: a lock of the operating system belongs to the whole process, and on POSIX it ends as soon as the process closes
- * <em>any</em> descriptor of that file.
+ * A mutual exclusion lock for the whole JVM, across class loaders. Take it before you open a file that this process may
+ * have locked: a lock of the operating system belongs to the whole process, and on POSIX it ends as soon as the process
+ * closes <em>any</em> descriptor of that file.
  *
- * <p>Two web applications do not share static fields. So the state is a system property, and the interned name of that property is
- * the monitor. The state is text, because programs that print all system properties expect text.
+ * <p>Two web applications do not share static fields. So the state is a system property, and the interned name of that
+ * property is the monitor. The state is text, because programs that print all system properties expect text.
  */
 public final class JvmLock {
     /** Read once, because tests replace and restore the whole properties object. */

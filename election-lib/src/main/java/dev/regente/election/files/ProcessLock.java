@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Locks of the operating system on open files. A lock ends when its channel is closed or the process ends. The caller must have the
- * {@link JvmLock} of the file, so that no other code of this process opens and closes it.
+ * Locks of the operating system on open files. A lock ends when its channel is closed or the process ends. The caller
+ * must have the {@link JvmLock} of the file, so that no other code of this process opens and closes it.
  */
 public final class ProcessLock {
     /** The locked bytes. On Windows other processes cannot read them. */
@@ -33,8 +33,8 @@ public final class ProcessLock {
     private static final Log LOG = Log.of(ProcessLock.class);
 
     /**
-     * Files that other code of this process has locked without a {@link JvmLock}, as older versions of this library do. They stay
-     * open, because closing them would end those locks.
+     * Files that other code of this process has locked without a {@link JvmLock}, as older versions of this library do.
+     * They stay open, because closing them would end those locks.
      */
     private static final ConcurrentMap<Path, FileChannel> FOREIGN = new ConcurrentHashMap<>();
 

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BorrowedConnection implements AutoCloseable {
     private static final Log LOG = Log.of(BorrowedConnection.class).queued();
-    /** Longer than the limit of a statement, so that the server has cancelled it before the socket is given up. */
+    /**
+     * The socket timeout. It is longer than the statement timeout, so that the server cancels a statement before the
+     * socket is given up.
+     */
     private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
 
     private static final int MAX_CAUSES = 20;
@@ -43,20 +46,23 @@ public final class BorrowedConnection implements AutoCloseable {
     /**
      * Borrows a connection, and runs the work in auto-commit mode.
      *
-     * @throws SQLException also if the connection belongs to a transaction of the caller
+     * @throws SQLException if the database or the work fails, or if the connection belongs to a transaction of the
+     *     caller
      */
     public static <T extends @Nullable Object> T call(DataSource database, Work<T> work) throws SQLException {
-        try (BorrowedConnection borrowed = outsideTransaction(database)) {
+        try (BorrowedConnection borrowed = borrowOutsideTransaction(database)) {
             return borrowed.run(work);
         }
     }
 
     /** Borrows a connection on a thread of the library, which has no caller with a transaction. */
-    public static BorrowedConnection onOwnThread(DataSource database) throws SQLException {
+    public static BorrowedConnection borrowOnLibraryThread(DataSource database) throws SQLException {
         return new BorrowedConnection(database);
     }
 
-    /** Whether this failure means that a connection was refused because it is in a transaction of the caller. */
+    /**
+     * Returns whether this failure means that a connection was refused because it is in a transaction of the caller.
+     */
     public static boolean isCallersTransaction(Throwable failure) {
         return failure instanceof SQLException e && Dialect.ACTIVE_TRANSACTION.equals(e.getSQLState());
     }
@@ -75,7 +81,7 @@ public final class BorrowedConnection implements AutoCloseable {
             setAutoCommit(true);
             return work.run(connection);
         } catch (SQLException e) {
-            failed(e);
+            recordFailure(e);
             throw e;
         }
     }
@@ -85,11 +91,12 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /**
-     * Borrows a connection that is in no transaction. A transaction-aware {@code DataSource} hands out the connection of the running
-     * transaction, which a commit here would end. A pool without auto-commit may also leave one open, by its own test query; but it
-     * rolls that one back when the connection returns, so another attempt tells them apart.
+     * Borrows a connection that is in no transaction. A transaction-aware {@code DataSource} hands out the connection
+     * of the running transaction, which a commit here would end. A pool without auto-commit may also leave one open, by
+     * its own test query; but the pool rolls that transaction back when the connection is returned, so borrowing again
+     * distinguishes the two cases.
      */
-    static BorrowedConnection outsideTransaction(DataSource database) throws SQLException {
+    static BorrowedConnection borrowOutsideTransaction(DataSource database) throws SQLException {
         for (int attempt = 0; attempt < MAX_BORROWS; attempt++) {
             BorrowedConnection borrowed = new BorrowedConnection(database);
             Connection connection = borrowed.connection;
@@ -136,7 +143,7 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /** Records a failure, so that a connection to a read-only server is discarded when it is closed. */
-    void failed(Throwable failure) {
+    void recordFailure(Throwable failure) {
         Throwable cause = failure;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             sawReadOnlyError |= cause instanceof SQLException e && Dialect.isReadOnly(e);
@@ -144,11 +151,14 @@ public final class BorrowedConnection implements AutoCloseable {
         }
     }
 
-    /** Returns the connection. Errors are only logged: they must neither hide an earlier one nor make committed work look undone. */
+    /**
+     * Returns the connection to its pool. Errors are only logged, because they must neither hide an earlier one nor
+     * make committed work look undone.
+     */
     @Override
     public void close() {
         try (connection) {
-            if (!restore()) {
+            if (!restoreSettings()) {
                 discard();
             }
         } catch (SQLException | RuntimeException e) {
@@ -156,8 +166,11 @@ public final class BorrowedConnection implements AutoCloseable {
         }
     }
 
-    /** Returns false if the connection must not be used again. */
-    private boolean restore() {
+    /**
+     * Rolls back an open transaction and restores the original settings. Returns false if the connection must not be
+     * used again.
+     */
+    private boolean restoreSettings() {
         try {
             if (isInTransaction && !connection.getAutoCommit()) {
                 connection.rollback();

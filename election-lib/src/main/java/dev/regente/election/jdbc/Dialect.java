@@ -44,7 +44,7 @@ public enum Dialect {
         };
     }
 
-    /** Whether the server is MariaDB, also behind the driver of MySQL. Sends nothing to the database. */
+    /** Returns whether the server is MariaDB, also behind the driver of MySQL. Sends nothing to the database. */
     public static boolean isMariaDb(Connection connection) throws SQLException {
         return String.valueOf(connection.getMetaData().getDatabaseProductVersion())
                 .contains("MariaDB");
@@ -57,35 +57,36 @@ public enum Dialect {
     }
 
     /** Returns the schemas in which this connection looks for an unqualified name. It creates tables in the first. */
-    List<String> searchPath(Connection connection) throws SQLException {
+    List<String> querySearchPath(Connection connection) throws SQLException {
         if (this == POSTGRESQL) {
             return Sql.query(connection, "SELECT unnest(current_schemas(false))", row -> row.getString(1));
         }
         String schema = connection.getSchema();
-        // MySQL's drivers call it a catalog
+        // MySQL's drivers report the schema as the catalog.
         String name = schema == null && this == MYSQL ? connection.getCatalog() : schema;
         return name == null || name.isEmpty() ? List.of() : List.of(name);
     }
 
     /** Returns the schemas that have a table of this name, as far as the database tells. */
-    List<String> schemasWith(Connection connection, String table) {
+    List<String> findSchemasWithTable(Connection connection, String table) {
         String sql = this == POSTGRESQL
                 ? "SELECT schemaname FROM pg_catalog.pg_tables WHERE tablename = LOWER(?)"
                 : "SELECT table_schema FROM information_schema.tables WHERE LOWER(table_name) = LOWER(?)";
         try {
             return Sql.query(connection, sql, row -> row.getString(1), table);
         } catch (SQLException e) {
-            return List.of(); // this database has no such catalog
+            // This database has no catalog of tables that can be queried.
+            return List.of();
         }
     }
 
     /**
-     * Whether a connection without auto-commit is in a transaction whose work a commit would make durable. False if this database
-     * cannot tell. Leaves the transaction as it is.
+     * Returns whether a connection without auto-commit is in a transaction whose work a commit would make durable.
+     * Returns false if the database cannot tell. Leaves the transaction as it is.
      */
     boolean hasOpenWork(Connection connection) throws SQLException {
         if (this != MYSQL) {
-            return (this == POSTGRESQL || this == H2) && transactionId(connection) != null;
+            return (this == POSTGRESQL || this == H2) && queryTransactionId(connection) != null;
         }
         String level =
                 switch (connection.getTransactionIsolation()) {
@@ -108,7 +109,7 @@ public enum Dialect {
 
     /** Returns the id of the transaction on PostgreSQL or H2; null if it has neither written nor locked a row. */
     @Nullable
-    String transactionId(Connection connection) throws SQLException {
+    String queryTransactionId(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery(
                         this == POSTGRESQL ? "SELECT txid_current_if_assigned()" : "SELECT TRANSACTION_ID()")) {
@@ -116,7 +117,7 @@ public enum Dialect {
         }
     }
 
-    /** Whether a statement failed because its table does not exist. */
+    /** Returns whether a statement failed because its table does not exist. */
     static boolean isMissingTable(SQLException e) {
         String state = String.valueOf(e.getSQLState());
         return NO_TABLE.contains(state)
@@ -125,7 +126,7 @@ public enum Dialect {
                 || (e.getSQLState() == null && String.valueOf(e.getMessage()).contains("no such table"));
     }
 
-    /** Whether a statement failed because the server or the session takes no writes. */
+    /** Returns whether a statement failed because the server or the session takes no writes. */
     static boolean isReadOnly(SQLException e) {
         return "25006".equals(e.getSQLState())
                 || ("HY000".equals(e.getSQLState()) && MYSQL_READ_ONLY.contains(e.getErrorCode()));

@@ -17,7 +17,10 @@ public final class IdleLimit {
     private static final String POSTGRESQL_SETTING = "'idle_in_transaction_session_timeout'";
 
     private static final List<String> MYSQL_SETTINGS = List.of("wait_timeout");
-    /** Inside a transaction, each of the other three takes the place of {@code wait_timeout} unless it is 0. */
+    /**
+     * MariaDB's idle timeouts. Inside a transaction, each of the last three overrides {@code wait_timeout} unless it is
+     * 0.
+     */
     private static final List<String> MARIADB_SETTINGS = List.of(
             "wait_timeout",
             "idle_transaction_timeout",
@@ -42,16 +45,17 @@ public final class IdleLimit {
     }
 
     /**
-     * MySQL's settings outlast the transaction, and Hibernate may return a connection to its pool as part of the commit. So they are
-     * restored through the driver's own connection if necessary. By then the next borrower may have set a limit too; the session
-     * therefore keeps the application's values itself, and any order of these statements restores them.
+     * Sets the timeout on MySQL or MariaDB, and returns the cleanup. Their settings outlast the transaction, and
+     * Hibernate may return a connection to its pool as part of the commit. So they are restored through the driver's
+     * own connection if necessary. By then the next borrower may have set a limit too; the session therefore keeps the
+     * application's values itself, and any order of these statements restores them.
      */
     private static Runnable setInSession(Connection connection, long seconds) throws SQLException {
         List<String> settings = Dialect.isMariaDb(connection) ? MARIADB_SETTINGS : MYSQL_SETTINGS;
         Connection physical = connection.unwrap(Connection.class);
         Sql.update(
                 connection,
-                assign(
+                formatAssignments(
                         settings,
                         "@regente_%1$s = COALESCE(@regente_%1$s, @@SESSION.%1$s),"
                                 + " SESSION %1$s = CAST(LEAST(@@SESSION.%1$s, " + seconds + ") AS UNSIGNED)"));
@@ -59,18 +63,20 @@ public final class IdleLimit {
             try {
                 Sql.update(
                         connection.isClosed() ? physical : connection,
-                        assign(
+                        formatAssignments(
                                 settings,
-                                "SESSION %1$s = CAST(COALESCE(@regente_%1$s, @@SESSION.%1$s) AS UNSIGNED), @regente_%1$s = NULL"));
+                                "SESSION %1$s = CAST(COALESCE(@regente_%1$s, @@SESSION.%1$s) AS UNSIGNED), @regente_%1$s "
+                                        + "= NULL"));
             } catch (SQLException e) {
                 LOG.warn(
-                        "cannot restore the wait_timeout of a pooled connection, so the database may close it early: {}",
+                        "cannot restore the wait_timeout of a pooled connection, so the database may close it "
+                                + "early: {}",
                         Sql.firstLine(e));
             }
         };
     }
 
-    private static String assign(List<String> settings, String template) {
+    private static String formatAssignments(List<String> settings, String template) {
         return settings.stream().map(template::formatted).collect(Collectors.joining(", ", "SET ", ""));
     }
 }

@@ -14,11 +14,11 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the library's own statements, each with a time limit after which the server cancels it. A limit on the socket alone would leave
- * the session waiting on the server.
+ * Runs the library's own statements, each with a time limit after which the server cancels it. A limit on the socket
+ * alone would leave the session waiting on the server.
  *
- * <p>A cancelled commit that waited for a synchronous standby <em>succeeds</em>, without being replicated. So a write counts as
- * acknowledged only if it ended before its limit and without PostgreSQL's warning.
+ * <p>A cancelled commit that waited for a synchronous standby <em>succeeds</em>, without being replicated. So a write
+ * counts as acknowledged only if it ended before its limit and without PostgreSQL's warning.
  */
 public final class Sql {
     /** The time limit of a statement. */
@@ -32,35 +32,35 @@ public final class Sql {
     /** Reads the present row of a result. */
     @FunctionalInterface
     public interface Row<T> {
-        /** Returns its value. */
+        /** Converts the current row to a value. */
         T read(ResultSet row) throws SQLException;
     }
 
     /** Executes a statement whose parameters are set. */
     @FunctionalInterface
     public interface Execution<T> {
-        /** Returns its result. */
+        /** Executes the statement and returns its result. */
         T run(PreparedStatement statement) throws SQLException;
     }
 
     /** Returns the rows of a query. */
     static <T> List<T> query(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
             throws SQLException {
-        return limited(connection, LIMIT_SECONDS, sql, values, statement -> rows(statement, reader));
+        return runWithTimeout(connection, LIMIT_SECONDS, sql, values, statement -> readRows(statement, reader));
     }
 
     /**
      * Returns the rows of a query whose commit must be acknowledged like that of a write.
      *
-     * @throws SQLException as {@link #update}
+     * @throws SQLException if the query fails or its commit is not acknowledged
      */
-    static <T> List<T> lockingQuery(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
+    static <T> List<T> queryWithLock(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
             throws SQLException {
-        return executeAcknowledged(connection, sql, values, statement -> rows(statement, reader));
+        return executeAcknowledged(connection, sql, values, statement -> readRows(statement, reader));
     }
 
     /**
-     * Returns the number of rows that a write has changed.
+     * Executes a write, and returns the number of changed rows.
      *
      * @throws SQLException if the write is not acknowledged; it may have been committed all the same
      */
@@ -68,7 +68,7 @@ public final class Sql {
         return executeAcknowledged(connection, sql, values, PreparedStatement::executeUpdate);
     }
 
-    private static <T> List<T> rows(PreparedStatement statement, Row<T> reader) throws SQLException {
+    private static <T> List<T> readRows(PreparedStatement statement, Row<T> reader) throws SQLException {
         List<T> all = new ArrayList<>();
         try (ResultSet row = statement.executeQuery()) {
             while (row.next()) {
@@ -81,10 +81,10 @@ public final class Sql {
     private static <T> T executeAcknowledged(
             Connection connection, String sql, @Nullable Object[] values, Execution<T> execution) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        return limited(connection, LIMIT_SECONDS, sql, values, statement -> {
+        return runWithTimeout(connection, LIMIT_SECONDS, sql, values, statement -> {
             long began = NanoClock.nanos();
             T result = execution.run(statement);
-            // the warning alone is not enough: client_min_messages can hide it
+            // Check the duration as well as the warning, because client_min_messages can hide the warning.
             if (dialect != Dialect.SQLITE && NanoClock.nanos() - began >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
                 throw new SQLTimeoutException("a write took more than " + LIMIT_SECONDS
                         + " s and may not be replicated: does the database wait for a synchronous standby?");
@@ -100,15 +100,15 @@ public final class Sql {
     }
 
     /** Runs a statement with a time limit. If {@code seconds} is 0, the application's own limit applies. */
-    public static <T> T limited(
+    public static <T> T runWithTimeout(
             Connection connection, int seconds, String sql, @Nullable Object[] values, Execution<T> execution)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
             bind(statement, values);
-            // H2 keeps the limit in the session
+            // H2 keeps the timeout for the whole session, so it must be restored afterwards.
             int before = dialect == Dialect.H2 ? statement.getQueryTimeout() : 0;
-            // SQLite has no server, and its driver would replace the application's busy_timeout
+            // SQLite has no server, and its driver would replace the application's busy_timeout.
             if (dialect != Dialect.SQLITE && seconds > 0) {
                 setQueryTimeout(statement, seconds);
             }

@@ -18,13 +18,13 @@ public record Table(String name) {
         try {
             return Sql.query(connection, withTableName(sql), reader, values);
         } catch (SQLException e) {
-            throw explain(e);
+            throw explainIfMissing(e);
         }
     }
 
     /**
-     * Returns the rows of a query once they are as durable as an acknowledged write. On PostgreSQL, a commit whose wait for the standby
-     * was cancelled is visible without being replicated; the commit of a later lock waits for it again.
+     * Returns the rows of a query once they are as durable as an acknowledged write. On PostgreSQL, a commit whose wait
+     * for the standby was cancelled is visible without being replicated; the commit of a later lock waits for it again.
      */
     public <T> List<T> queryReplicated(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
             throws SQLException {
@@ -32,14 +32,14 @@ public record Table(String name) {
             return query(connection, sql, reader, values);
         }
         try {
-            return Sql.lockingQuery(connection, withTableName(sql) + " FOR UPDATE", reader, values);
+            return Sql.queryWithLock(connection, withTableName(sql) + " FOR UPDATE", reader, values);
         } catch (SQLException e) {
-            throw explain(e);
+            throw explainIfMissing(e);
         }
     }
 
     /**
-     * Returns the number of rows that a write has changed.
+     * Executes a write, and returns the number of changed rows.
      *
      * @throws SQLException if the write is not acknowledged; it may have been committed all the same
      */
@@ -47,7 +47,7 @@ public record Table(String name) {
         try {
             return Sql.update(connection, withTableName(sql), values);
         } catch (SQLException e) {
-            throw explain(e);
+            throw explainIfMissing(e);
         }
     }
 
@@ -56,7 +56,7 @@ public record Table(String name) {
     }
 
     /** Returns the error of a statement on this table, with an explanation if the table is gone. */
-    public SQLException explain(SQLException e) {
+    public SQLException explainIfMissing(SQLException e) {
         return !Dialect.isMissingTable(e)
                 ? e
                 : new SQLException(

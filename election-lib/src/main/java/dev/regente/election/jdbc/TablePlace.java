@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The settings that say where tables are looked for, and whether they may be created.
  *
- * @param schema the schema that the application has set; null for that of the connection
- * @param alternatives schemas whose table is used if that of the connection has none
+ * @param schema the schema that the application has set; null to use the connection's schema
+ * @param alternatives schemas whose table is used if the connection's own schema has no such table
  * @param creates whether a missing table is created
  * @param isPerTenant whether each schema that a connection may have has its own table
  */
 public record TablePlace(@Nullable String schema, List<String> alternatives, boolean creates, boolean isPerTenant) {
-    /** In the schema of the connection, and created if missing. */
+    /** The default settings: tables are in the connection's schema, and are created if they are missing. */
     public static final TablePlace DEFAULT = new TablePlace(null, List.of(), true, false);
 
     private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]{0,62}";
@@ -40,7 +40,7 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
         return new TablePlace(name, alternatives, creates, isPerTenant);
     }
 
-    /** Returns a copy with one more alternative. */
+    /** Returns a copy with one more fallback schema. */
     public TablePlace orInSchema(String name) {
         List<String> all = new ArrayList<>(alternatives);
         all.add(name);
@@ -52,7 +52,7 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
         return new TablePlace(schema, alternatives, false, isPerTenant);
     }
 
-    /** Returns a copy with a table in each schema. */
+    /** Returns a copy that uses a separate table in each schema that a connection may have. */
     public TablePlace perTenant() {
         return new TablePlace(schema, alternatives, creates, true);
     }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds or creates the library's tables, and caches them for each {@code DataSource}. Blocks; thread-safe. */
 public final class Tables {
-    /** The name of the table for the slots of scheduled jobs, unless another is given. */
+    /** The name of the table that records the runs (<em>slots</em>) of scheduled jobs, unless another is given. */
     public static final String SLOTS = "regente_slots";
 
     /** The maximum length of a job's name in the table of slots. */
@@ -56,14 +56,14 @@ public final class Tables {
     private Tables() {}
 
     /** Returns the statement that creates a table for the slots of scheduled jobs. */
-    public static String slotsDefinition(String table) {
+    public static String formatSlotsDefinition(String table) {
         return "CREATE TABLE " + table + " (job VARCHAR(" + LONGEST_JOB_NAME + ") NOT NULL PRIMARY KEY,"
                 + " slot_millis NUMERIC(19) NOT NULL, token NUMERIC(19) NOT NULL, done NUMERIC(1) NOT NULL)";
     }
 
     /**
-     * Returns a table. Only the first successful call for a table and a {@code DataSource} uses the database. Other processes may create
-     * the table at the same time.
+     * Returns a table. Only the first successful call for a table and a {@code DataSource} uses the database. Other
+     * processes may create the table at the same time.
      *
      * @throws SQLException if the database cannot be used, or the table is missing and cannot or must not be created
      */
@@ -73,21 +73,24 @@ public final class Tables {
         String name = place.qualify(table);
         Table known = tables.found.get(name);
         if (known == null) {
-            Table first = BorrowedConnection.call(database, connection -> tables.tenantOf(connection, place)
+            Table first = BorrowedConnection.call(database, connection -> tables.findTenantTables(connection, place)
                     .find(connection, place, name, definition));
             known = tables.found.computeIfAbsent(name, any -> first);
         }
         return known;
     }
 
-    /** Returns the tables in the database to which this connection leads. The {@code DataSource} may route others to other databases. */
+    /**
+     * Returns the tables in the database to which this connection leads. The {@code DataSource} may route other
+     * connections to other databases.
+     */
     public static TenantTables of(DataSource database, Connection connection, TablePlace place) throws SQLException {
-        return of(database).tenantOf(connection, place);
+        return of(database).findTenantTables(connection, place);
     }
 
-    private TenantTables tenantOf(Connection connection, TablePlace place) throws SQLException {
+    private TenantTables findTenantTables(Connection connection, TablePlace place) throws SQLException {
         DatabaseMetaData server = connection.getMetaData();
-        List<String> schemas = place.isPerTenant() ? Dialect.of(connection).searchPath(connection) : List.of();
+        List<String> schemas = place.isPerTenant() ? Dialect.of(connection).querySearchPath(connection) : List.of();
         return tenants.computeIfAbsent(
                 Arrays.asList(server.getURL(), server.getUserName(), schemas), any -> new TenantTables());
     }

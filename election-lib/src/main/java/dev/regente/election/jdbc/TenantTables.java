@@ -31,10 +31,10 @@ public final class TenantTables {
      * Returns a cached table, or null if it has not been looked up. Warns once if this connection's schema differs from
      * that of the first connection.
      */
-    public @Nullable Table known(Connection connection, String name) throws SQLException {
+    public @Nullable Table findCached(Connection connection, String name) throws SQLException {
         Table known = found.get(name);
         if (known != null && !hasWarned && !name.contains(".")) {
-            List<String> present = Dialect.of(connection).searchPath(connection);
+            List<String> present = Dialect.of(connection).querySearchPath(connection);
             if (!present.equals(searchPath.get())) {
                 hasWarned = true;
                 LOG.warn(
@@ -62,7 +62,7 @@ public final class TenantTables {
     private Table lookUp(Connection connection, TablePlace place, String name, Definition definition)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        List<String> present = dialect.searchPath(connection);
+        List<String> present = dialect.querySearchPath(connection);
         searchPath.compareAndSet(null, present);
         boolean hasSchema = name.contains(".");
         List<String> candidates = new ArrayList<>();
@@ -70,7 +70,7 @@ public final class TenantTables {
             searchPath.get().forEach(schema -> candidates.add(dialect.quote(schema) + "." + name));
         }
         if (candidates.isEmpty() || (dialect != Dialect.POSTGRESQL && present.equals(searchPath.get()))) {
-            // without a schema, the name may also be a synonym, or resolve in a default schema such as dbo
+            // Without a schema, the name may also be a synonym, or resolve in a default schema such as dbo.
             candidates.add(name);
         }
         if (!hasSchema) {
@@ -78,22 +78,22 @@ public final class TenantTables {
         }
         SQLException missing = null;
         for (String candidate : candidates) {
-            SQLException why = whyMissing(connection, candidate);
+            SQLException why = findMissingTableError(connection, candidate);
             if (why == null) {
                 return new Table(candidate);
             }
             missing = missing == null ? why : missing;
         }
         String home = candidates.get(0);
-        List<String> elsewhere = hasSchema ? List.of() : dialect.schemasWith(connection, name);
-        // another process may have created it just now
-        if (whyMissing(connection, home) != null) {
+        List<String> elsewhere = hasSchema ? List.of() : dialect.findSchemasWithTable(connection, name);
+        // Check again, because another process may have created the table just now.
+        if (findMissingTableError(connection, home) != null) {
             String hint = elsewhere.isEmpty()
                     ? ""
                     : ". The schema " + String.join(", ", elsewhere) + " has a table " + name
                             + ": if that is the one to use, set the schema (inSchema, regente.schema)";
             if (!place.creates()) {
-                throw failure(
+                throw createFailure(
                         "the table " + home + " does not exist, and automatic table creation is turned off" + hint,
                         missing);
             }
@@ -103,7 +103,8 @@ public final class TenantTables {
     }
 
     /** Returns the database's "missing table" error, or null if the table exists. Throws any other error. */
-    private static @Nullable SQLException whyMissing(Connection connection, String table) throws SQLException {
+    private static @Nullable SQLException findMissingTableError(Connection connection, String table)
+            throws SQLException {
         try {
             Sql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);
             return null;
@@ -121,10 +122,10 @@ public final class TenantTables {
         try {
             Sql.update(connection, definition);
         } catch (SQLException e) {
-            if (whyMissing(connection, table) == null) {
-                return; // another process was faster
+            if (findMissingTableError(connection, table) == null) {
+                return; // Another process has created the table first.
             }
-            throw failure(
+            throw createFailure(
                     Sql.firstLine(missing) + " (creating the table failed too: " + Sql.firstLine(e) + ")" + hint, e);
         }
         if (hint.isEmpty()) {
@@ -134,7 +135,7 @@ public final class TenantTables {
         }
     }
 
-    private static SQLException failure(String message, SQLException cause) {
+    private static SQLException createFailure(String message, SQLException cause) {
         return new SQLException(
                 message + ". To create the tables yourself, see docs/library/database.md",
                 cause.getSQLState(),

@@ -30,7 +30,10 @@ public final class Transaction {
         T run(Connection connection) throws SQLException, X;
     }
 
-    /** The library's part of a transaction. */
+    /**
+     * The library's own statements at the start of a transaction, such as claiming a scheduled run or checking a
+     * fencing token.
+     */
     public interface Claim {
         /** Runs before the transaction begins. Returns the transaction's {@link IdleLimit}, or null for none. */
         default @Nullable Duration prepare(Connection connection) throws SQLException {
@@ -40,29 +43,33 @@ public final class Transaction {
         /** Writes or locks a row, or throws so that the work does not begin. */
         void make(Connection connection) throws SQLException;
 
-        /** Whether the claim is still in force. Asked before the commit, on databases that cannot identify a transaction. */
+        /**
+         * Returns whether the claim is still in force. Asked before the commit, on databases that cannot identify a
+         * transaction.
+         */
         boolean holds(Connection connection) throws SQLException;
     }
 
     /**
      * Makes the claim, does the work and commits; rolls back if any of them throws.
      *
-     * @throws SQLException also if the connection belongs to a transaction of the caller, or the transaction ended during the work
+     * @throws SQLException if the database fails, the connection belongs to a transaction of the caller, or the
+     *     transaction ended during the work
      */
     public static <T extends @Nullable Object, X extends Exception> T call(
             DataSource database, Claim claim, Work<T, X> work) throws SQLException, X {
-        try (BorrowedConnection borrowed = BorrowedConnection.outsideTransaction(database)) {
+        try (BorrowedConnection borrowed = BorrowedConnection.borrowOutsideTransaction(database)) {
             try {
                 Connection connection = borrowed.connection();
                 borrowed.begin(claim.prepare(connection));
                 claim.make(connection);
-                BorrowedConnection.Work<Boolean> isSame = mark(connection, claim);
+                BorrowedConnection.Work<Boolean> isSame = markTransaction(connection, claim);
                 T result = work.run(connection);
                 requireSameTransaction(connection, isSame);
                 borrowed.commit();
                 return result;
             } catch (Exception e) {
-                borrowed.failed(e);
+                borrowed.recordFailure(e);
                 throw e;
             }
         }
@@ -79,8 +86,9 @@ public final class Transaction {
         if (needsClaim(connection)) {
             claim.make(connection);
         }
-        BorrowedConnection.Work<Boolean> isSame =
-                Dialect.of(connection) == Dialect.POSTGRESQL ? markWithSetting(connection) : mark(connection, claim);
+        BorrowedConnection.Work<Boolean> isSame = Dialect.of(connection) == Dialect.POSTGRESQL
+                ? markWithSetting(connection)
+                : markTransaction(connection, claim);
         return later -> {
             requireSameTransaction(later, isSame);
             return true;
@@ -88,8 +96,9 @@ public final class Transaction {
     }
 
     /**
-     * Whether {@link #watch} must write a row. PostgreSQL and SQLite commit nothing implicitly, and there a write would do harm: it
-     * fixes PostgreSQL's snapshot before the work has sealed a guard, and it takes the only write lock of SQLite.
+     * Returns whether {@link #watch} must write a row. PostgreSQL and SQLite commit nothing implicitly, and there a
+     * write would do harm: it fixes PostgreSQL's snapshot before the work has registered its token with a fencing
+     * guard, and it takes the only write lock of SQLite.
      */
     private static boolean needsClaim(Connection connection) throws SQLException {
         Dialect dialect = Dialect.of(connection);
@@ -104,15 +113,16 @@ public final class Transaction {
     }
 
     /** Returns a test of whether the connection is still in its present transaction. */
-    private static BorrowedConnection.Work<Boolean> mark(Connection connection, Claim claim) throws SQLException {
+    private static BorrowedConnection.Work<Boolean> markTransaction(Connection connection, Claim claim)
+            throws SQLException {
         Dialect dialect = Dialect.of(connection);
         switch (dialect) {
             case POSTGRESQL, H2 -> {
-                String id = dialect.transactionId(connection);
-                return later -> id != null && id.equals(dialect.transactionId(later));
+                String id = dialect.queryTransactionId(connection);
+                return later -> id != null && id.equals(dialect.queryTransactionId(later));
             }
             case MYSQL, SQLITE -> {
-                // as SQL, since releaseSavepoint does nothing in some of MySQL's drivers
+                // Use plain SQL for the savepoint, because releaseSavepoint does nothing in some of MySQL's drivers.
                 execute(connection, SAVEPOINT);
                 return later -> execute(later, "RELEASE " + SAVEPOINT);
             }
@@ -138,13 +148,15 @@ public final class Transaction {
             }
         } catch (SQLException e) {
             if (String.valueOf(e.getSQLState()).matches("(08|40).*")) {
-                throw e; // This check itself met a broken connection or a rollback, so the error is the real cause.
+                // The check itself met a broken connection or a rollback, so this error is the real cause.
+                throw e;
             }
             cause = e;
         }
         throw new SQLException(
                 "the transaction ended during its work, and is not committed. Either the work caught an error that"
-                        + " aborts it, such as a deadlock or, on PostgreSQL, any error: then nothing was written; let the"
+                        + " aborts it, such as a deadlock or, on PostgreSQL, any error: then nothing was written; "
+                        + "let the"
                         + " error pass, or use a savepoint. Or the work committed, rolled back or ran DDL: then what it"
                         + " committed stays"
                         + (cause == null ? "" : " (" + Sql.firstLine(cause) + ")"),

@@ -1,6 +1,10 @@
 package dev.regente.election.kernel;
 
-/** An input of a kernel. There are eight kinds, and no other inputs. */
+/**
+ * An input of a {@link Kernel}, which is a deterministic state machine. There are eight kinds, and no other inputs.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ */
 public sealed interface Event<M> {
 
     /** Calls the method of {@code handler} that belongs to this kind of event. */
@@ -9,7 +13,7 @@ public sealed interface Event<M> {
     /**
      * The first event of a process, and of every restart.
      *
-     * @param restored the records that earlier processes made durable; none on a new disk
+     * @param restored the records that earlier processes made durable, which are none in a new data directory
      * @param identity the random number of this data directory, which never changes (rule R13)
      */
     record Started<M>(Restored restored, long identity) implements Event<M> {
@@ -27,7 +31,7 @@ public sealed interface Event<M> {
         }
     }
 
-    /** A timer ran out that was neither stopped nor restarted. */
+    /** A timer has expired without having been stopped or restarted. */
     record TimerFired<M>(String timer) implements Event<M> {
         @Override
         public void dispatch(Handler<M> handler, Host<M> host) {
@@ -35,7 +39,10 @@ public sealed interface Event<M> {
         }
     }
 
-    /** The write with this ticket is durable, and so is every earlier write to the same store. */
+    /**
+     * The write with this ticket (the number that {@link Host#persist} returned) is durable, and so is every earlier
+     * write to the same store.
+     */
     record Durable<M>(long ticket) implements Event<M> {
         @Override
         public void dispatch(Handler<M> handler, Host<M> host) {
@@ -51,7 +58,10 @@ public sealed interface Event<M> {
         }
     }
 
-    /** A connection with this peer was opened. A hint that it is alive, no proof that messages arrive in both directions. */
+    /**
+     * A connection with this peer was opened. This is a hint that the peer is alive, but no proof that messages arrive
+     * in both directions.
+     */
     record LinkUp<M>(NodeId peer) implements Event<M> {
         @Override
         public void dispatch(Handler<M> handler, Host<M> host) {
@@ -59,7 +69,9 @@ public sealed interface Event<M> {
         }
     }
 
-    /** The connection with this peer was closed or reset. A hint, never proof that the peer is dead. */
+    /**
+     * The connection with this peer was closed or reset. This is only a hint, and never proof that the peer is dead.
+     */
     record LinkDown<M>(NodeId peer) implements Event<M> {
         @Override
         public void dispatch(Handler<M> handler, Host<M> host) {
@@ -77,28 +89,28 @@ public sealed interface Event<M> {
 
     /** Handles events. It has one method for each kind, so that the compiler finds a missing one. */
     interface Handler<M> {
-        /** See {@link Started}. */
+        /** Handles the start of the process ({@link Started}). */
         void started(Restored restored, long identity, Host<M> host);
 
-        /** See {@link Received}. */
+        /** Handles a message from a peer ({@link Received}). */
         void received(NodeId from, M message, Host<M> host);
 
-        /** See {@link TimerFired}. */
+        /** Handles an expired timer ({@link TimerFired}). */
         void timerFired(String timer, Host<M> host);
 
-        /** See {@link Durable}. */
+        /** Handles the completion of a write ({@link Durable}). */
         void durable(long ticket, Host<M> host);
 
-        /** See {@link PersistFailed}. */
+        /** Handles a failed write ({@link PersistFailed}). */
         void persistFailed(long ticket, String reason, Host<M> host);
 
-        /** See {@link LinkUp}. */
+        /** Handles a new connection with a peer ({@link LinkUp}). */
         void linkUp(NodeId peer, Host<M> host);
 
-        /** See {@link LinkDown}. */
+        /** Handles the loss of a connection with a peer ({@link LinkDown}). */
         void linkDown(NodeId peer, Host<M> host);
 
-        /** See {@link Asked}. */
+        /** Handles a request from this node ({@link Asked}). */
         void asked(Ask ask, Host<M> host);
     }
 }

@@ -6,10 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reason why something was refused, ignored or done: a key and named values, translated when they are displayed. Printed as
- * {@code ignored-vote, term=6, from=n2, barrier=n3, remainingMillis=800}.
+ * The reason why something was refused, ignored or done: a key and named values, translated when they are displayed.
+ * Printed as {@code ignored-vote, term=6, from=n2, barrier=n3, remainingMillis=800}.
  *
- * @param key what happened, in lower case with hyphens; the same word in logs, documents and checkers
+ * @param key what happened, in lower case with hyphens; logs, documents and checkers all use the same key
  * @param details names and values, in the order of printing
  */
 public record Explanation(String key, List<Detail> details) {
@@ -17,11 +17,13 @@ public record Explanation(String key, List<Detail> details) {
     public static final String NOT_STARTED = "not-started";
     /** The key of an election that was stopped or closed, or whose node has failed. */
     public static final String STOPPED = "stopped";
-    /** The key of a node that takes no part any more, because its disk cannot be written. */
+    /** The key of a node that has left the election because its disk cannot be written. */
     public static final String HALTED = "halted";
     /** The key of a node whose event loop has not answered within a second. */
     public static final String DOES_NOT_ANSWER = "does-not-answer";
-    /** The key of a node whose application has missed a change of the leadership, because a callback does not return. */
+    /**
+     * The key of a node whose application has missed a change of the leadership, because a callback does not return.
+     */
     public static final String CALLBACK_STUCK = "callback-stuck";
     /** The key of an election that runs, and knows no leader. */
     public static final String NO_LEADER = "no-leader";
@@ -30,11 +32,19 @@ public record Explanation(String key, List<Detail> details) {
      * reason.
      */
     public static final String NON_VOTING = "mute";
-    /** The key of the event that this node has stopped for good, because its disk is older than the members of the cluster. */
+    /**
+     * The key of the event that this node has stopped for good, because its data directory is older than the cluster's
+     * current list of members.
+     */
     public static final String STALE_DISK = "stale-disk";
-    /** The key of the event that this node ignores a peer whose members have another history. */
+    /**
+     * The key of the event that this node ignores a peer whose history of membership changes conflicts with its own.
+     */
     public static final String OTHER_HISTORY = "other-history";
-    /** The key of the event that a disk was asked to replace a lost one, although it votes already. */
+    /**
+     * The key of the event that a node was asked to replace a lost data directory, although its directory is already in
+     * use for voting.
+     */
     public static final String NOTHING_TO_REPLACE = "nothing-to-replace";
 
     /** One named value. Names of durations end in their unit. */
@@ -50,13 +60,14 @@ public record Explanation(String key, List<Detail> details) {
         details = List.copyOf(details);
     }
 
-    /** An explanation without details. */
+    /** Creates an explanation without details. */
     public static Explanation of(String key) {
         return new Explanation(key, List.of());
     }
 
     /**
-     * An explanation with details, names and values in turn: {@code of("refused-vote", "term", 6, "from", from)}.
+     * Creates an explanation with details, which are given as alternating names and values: {@code of("refused-vote",
+     * "term", 6, "from", from)}.
      *
      * @throws IllegalArgumentException if a value is missing
      */
@@ -88,12 +99,12 @@ public record Explanation(String key, List<Detail> details) {
     }
 
     /**
-     * Returns this explanation in plain English, for a log line or a status page: "No leader: 1 of 3 voters is reachable,
-     * and 2 are needed." The result is one line of one or more sentences. Its wording may change in any release, so
-     * programs should read {@link #key} and {@link #detail} instead.
+     * Returns this explanation in plain English, for a log line or a status page: "No leader: 1 of 3 voters is
+     * reachable, and 2 are needed." The result is one line of one or more sentences. Its wording may change in any
+     * release, so programs should read {@link #key} and {@link #detail} instead.
      */
     public String toSentence() {
-        return new ExplanationSentences(this).text();
+        return new ExplanationSentences(this).formatText();
     }
 
     @Override

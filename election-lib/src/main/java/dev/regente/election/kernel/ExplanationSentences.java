@@ -33,42 +33,46 @@ final class ExplanationSentences {
         this.explanation = explanation;
     }
 
-    String text() {
+    String formatText() {
         List<String> sentences = new ArrayList<>(List.of(describeKey()));
-        String nonVoting = value(Explanation.NON_VOTING);
-        // a new node that has too few peers only waits for them, which the first sentence says already
+        String nonVoting = getDetail(Explanation.NON_VOTING);
+        // A new node that lacks a majority is only waiting for its peers, which the first sentence says already.
         if (!nonVoting.isEmpty() && !(nonVoting.startsWith(NEW_DISK) && lacksMajority())) {
             sentences.add(describeNonVoting(nonVoting));
         }
-        addIfPresent(sentences, "It cannot be elected again: ", describeReason(value("mayNotLeadAgain")));
-        addIfPresent(sentences, "It is not a candidate: ", describeReason(value("mayNotLead")));
-        addIfPresent(sentences, "It is not a candidate yet: ", value("waits"));
+        addIfPresent(sentences, "It cannot be elected again: ", describeReason(getDetail("mayNotLeadAgain")));
+        addIfPresent(sentences, "It is not a candidate: ", describeReason(getDetail("mayNotLead")));
+        addIfPresent(sentences, "It is not a candidate yet: ", getDetail("waits"));
         addIfPresent(sentences, "Unavailable: ", describeMissingPeers());
-        addIfPresent(sentences, "", value("tooSlow"));
-        addIfPresent(sentences, "", value("clocks"));
-        addIfPresent(sentences, "Its last onElected callback failed: ", value("onElectedFailed"));
-        addIfPresent(sentences, "A callback is stuck: ", value("callbackStuck"));
+        addIfPresent(sentences, "", getDetail("tooSlow"));
+        addIfPresent(sentences, "", getDetail("clocks"));
+        addIfPresent(sentences, "Its last onElected callback failed: ", getDetail("onElectedFailed"));
+        addIfPresent(sentences, "A callback is stuck: ", getDetail("callbackStuck"));
         return String.join(
                 " ", sentences.stream().map(ExplanationSentences::punctuate).toList());
     }
 
     private String describeKey() {
         return switch (explanation.key()) {
-            case "leads" -> "This node is the leader (token " + value("token") + ")";
-            case "follows" -> "This node follows " + node("leader") + " (term " + value("term") + ")";
+            case "leads" -> "This node is the leader (token " + getDetail("token") + ")";
+            case "follows" -> "This node follows " + formatNodeDetail("leader") + " (term " + getDetail("term") + ")";
             case Explanation.NO_LEADER -> "No leader: " + describeWhyNoLeader();
             case "classic" ->
-                (value("leader").equals("none") ? "No leader is known" : "The leader is " + node("leader"))
+                (getDetail("leader").equals("none")
+                                ? "No leader is known"
+                                : "The leader is " + formatNodeDetail("leader"))
                         + ". The safety level classic does not prevent two leaders";
-            case "runs" -> "This node is running. Open elections: " + value("elections");
-            case "no-member-any-more" -> "This node was removed from the cluster. The voters are now " + node("voters");
+            case "runs" -> "This node is running. Open elections: " + getDetail("elections");
+            case "no-member-any-more" ->
+                "This node was removed from the cluster. The voters are now " + formatNodeDetail("voters");
             case Explanation.NOT_STARTED -> "This node has not been started";
             case Explanation.STOPPED ->
-                value("reason").isEmpty() || value("reason").equals("closed")
+                getDetail("reason").isEmpty() || getDetail("reason").equals("closed")
                         ? "This node has been shut down"
-                        : "This node has stopped: " + value("reason");
+                        : "This node has stopped: " + getDetail("reason");
             case Explanation.HALTED ->
-                "This node has left the election because it cannot write to its disk. Fix the disk, and restart the node";
+                "This node has left the election because it cannot write to its disk. Fix the disk, and "
+                        + "restart the node";
             case Explanation.DOES_NOT_ANSWER ->
                 "The election thread of this node did not answer within a second. It is blocked or out of memory";
             case Explanation.CALLBACK_STUCK -> "The application has missed a change of leadership. Restart the process";
@@ -78,66 +82,71 @@ final class ExplanationSentences {
 
     /** Describes a single step of the protocol, as opposed to the state of an election. */
     private String describeStep() {
-        String reason = describeReason(value("reason"));
+        String reason = describeReason(getDetail("reason"));
         return switch (explanation.key()) {
-            case Explanation.NON_VOTING -> describeNonVoting(value("reason"));
+            case Explanation.NON_VOTING -> describeNonVoting(getDetail("reason"));
             case Explanation.NOTHING_TO_REPLACE ->
                 "The data directory is in use already, so there is nothing to replace";
             case Explanation.STALE_DISK ->
-                "This node stops voting: " + node("shownBy") + " has a newer list of members than its data directory";
+                "This node stops voting: " + formatNodeDetail("shownBy")
+                        + " has a newer list of members than its data directory";
             case Explanation.OTHER_HISTORY ->
-                "Ignoring " + node("of") + ", which belongs to another cluster: " + reason;
+                "Ignoring " + formatNodeDetail("of") + ", which belongs to another cluster: " + reason;
             case "cannot-stand" -> "This node is not a candidate: " + reason;
-            case "backs-off" -> "No leader yet: " + reason + ". Trying again within " + value("mostMillis") + " ms";
+            case "backs-off" -> "No leader yet: " + reason + ". Trying again within " + getDetail("mostMillis") + " ms";
             case "campaign-failed" -> "This node was not elected: " + reason;
             case "pre-check-no" ->
-                "Told " + node("to") + " not to start an election: "
-                        + (value("leader").matches("n[0-9]+")
-                                ? node("leader") + " is the leader"
-                                : value("listening").equals("true")
+                "Told " + formatNodeDetail("to") + " not to start an election: "
+                        + (getDetail("leader").matches("n[0-9]+")
+                                ? formatNodeDetail("leader") + " is the leader"
+                                : getDetail("listening").equals("true")
                                         ? "this node has just started, and is listening for a leader"
                                         : "this node cannot support one now");
-            case "refused-vote" -> "Refused to vote for " + node("from") + otherDetails("from");
-            case "refused-heartbeat" -> "Refused a heartbeat of " + node("from") + otherDetails("from");
-            case "waits-for-barrier" -> "Waiting " + value("remainingMillis") + " ms for the previous lease to expire";
-            case "gives-way" -> "Letting " + node("to") + " finish its election first";
-            case "asks-for-the-lead" -> "Asking " + node("leader") + " to transfer leadership to this node";
+            case "refused-vote" -> "Refused to vote for " + formatNodeDetail("from") + formatOtherDetails("from");
+            case "refused-heartbeat" ->
+                "Refused a heartbeat of " + formatNodeDetail("from") + formatOtherDetails("from");
+            case "waits-for-barrier" ->
+                "Waiting " + getDetail("remainingMillis") + " ms for the previous lease to expire";
+            case "gives-way" -> "Letting " + formatNodeDetail("to") + " finish its election first";
+            case "asks-for-the-lead" -> "Asking " + formatNodeDetail("leader") + " to transfer leadership to this node";
             case "does-not-ask-for-the-lead" ->
                 "This node is the preferred leader, but does not take over yet: " + reason;
-            case "lead-not-given" -> node("by") + " refused to transfer leadership: " + reason;
+            case "lead-not-given" -> formatNodeDetail("by") + " refused to transfer leadership: " + reason;
             case "keeps-the-lead" -> "Leadership was not transferred: " + reason;
-            case "renews" -> "Asking for a new token, because a follower has voted in term " + value("above");
-            case "replaced" -> "Accepted the new data directory of " + node("node");
-            case "ignored-stranger" -> "Ignoring " + node("from") + ", whose data directory was wiped or replaced";
-            case "ignored-earlier-life" -> "Ignored a message that " + node("from") + " sent before it restarted";
+            case "renews" -> "Asking for a new token, because a follower has voted in term " + getDetail("above");
+            case "replaced" -> "Accepted the new data directory of " + formatNodeDetail("node");
+            case "ignored-stranger" ->
+                "Ignoring " + formatNodeDetail("from") + ", whose data directory was wiped or replaced";
+            case "ignored-earlier-life" ->
+                "Ignored a message that " + formatNodeDetail("from") + " sent before it restarted";
             case "ignored-while-starting" ->
-                "Ignored a message of " + node("from") + ", because this node is still starting";
+                "Ignored a message of " + formatNodeDetail("from") + ", because this node is still starting";
             case "register-silent" -> "The lease store does not answer";
-            case "members" -> "The voters are " + node("voters");
-            case "http" -> "The HTTP endpoint is at " + value("address") + " (try /explain)";
-            default -> explanation.key().replace('-', ' ') + otherDetails("");
+            case "members" -> "The voters are " + formatNodeDetail("voters");
+            case "http" -> "The HTTP endpoint is at " + getDetail("address") + " (try /explain)";
+            default -> explanation.key().replace('-', ' ') + formatOtherDetails("");
         };
     }
 
     private String describeWhyNoLeader() {
         if (lacksMajority()) {
-            return value("reachable") + " of " + value("voters") + " voters "
-                    + (value("reachable").equals("1") ? "is" : "are") + " reachable, and " + value("needed")
-                    + (value("needed").equals("1") ? " is" : " are") + " needed";
-        } else if (has("won")) {
-            return "this node has won term " + value("won") + ", and is waiting for the voters to confirm it";
-        } else if (has("campaign")) {
-            return "this node is asking for votes in term " + value("campaign");
-        } else if (has("heard")) {
+            return getDetail("reachable") + " of " + getDetail("voters") + " voters "
+                    + (getDetail("reachable").equals("1") ? "is" : "are") + " reachable, and " + getDetail("needed")
+                    + (getDetail("needed").equals("1") ? " is" : " are") + " needed";
+        } else if (hasDetail("won")) {
+            return "this node has won term " + getDetail("won") + ", and is waiting for the voters to confirm it";
+        } else if (hasDetail("campaign")) {
+            return "this node is asking for votes in term " + getDetail("campaign");
+        } else if (hasDetail("heard")) {
             return "this node has just started, and is listening for a leader";
-        } else if (value("waitingFor").equals("better nodes")) {
+        } else if (getDetail("waitingFor").equals("better nodes")) {
             return "this node lets nodes of higher priority try first";
         }
         String notCandidate = "cannot-stand, reason=";
-        if (value("because").startsWith(notCandidate)) {
+        if (getDetail("because").startsWith(notCandidate)) {
             return "this node is not a candidate, because "
-                    + describeReason(value("because").substring(notCandidate.length()));
-        } else if (has("voters") || has("because") || has(Explanation.NON_VOTING)) {
+                    + describeReason(getDetail("because").substring(notCandidate.length()));
+        } else if (hasDetail("voters") || hasDetail("because") || hasDetail(Explanation.NON_VOTING)) {
             return "no node has been elected yet";
         }
         return describeLeaseStore();
@@ -145,7 +154,7 @@ final class ExplanationSentences {
 
     /** Returns the error of the lease store, which is the detail that has the name of the store. */
     private String describeLeaseStore() {
-        String text = has("holder")
+        String text = hasDetail("holder")
                 ? "the lease record is new or was changed by another program, so this node waits for one lease"
                         + " duration. This is normal on a first start"
                 : "no node holds the lease yet";
@@ -160,9 +169,9 @@ final class ExplanationSentences {
     }
 
     private boolean lacksMajority() {
-        return value("reachable").matches("[0-9]{1,9}")
-                && value("needed").matches("[0-9]{1,9}")
-                && Integer.parseInt(value("reachable")) < Integer.parseInt(value("needed"));
+        return getDetail("reachable").matches("[0-9]{1,9}")
+                && getDetail("needed").matches("[0-9]{1,9}")
+                && Integer.parseInt(getDetail("reachable")) < Integer.parseInt(getDetail("needed"));
     }
 
     private String describeMissingPeers() {
@@ -222,8 +231,8 @@ final class ExplanationSentences {
             },
             {
                 "another disk was node \\d+ before \\(known to (.*)\\): .*",
-                "its data directory was wiped or replaced (the old one is known to $1). Restore the old directory, or run "
-                        + REPLACE + " on this node"
+                "its data directory was wiped or replaced (the old one is known to $1). Restore the old "
+                        + "directory, or run " + REPLACE + " on this node"
             },
             {
                 "its data directory returned from a copy .* records of (\\[.*]);.*",
@@ -233,12 +242,14 @@ final class ExplanationSentences {
             {
                 "its disk is stale: .* and (n\\d+) has later members.* up to (\\d+)\\..*",
                 "its data directory is stale. It was old or empty when the node started, and $1 has a newer list of"
-                        + " members. Writes that this node has accepted since then, with tokens up to $2, exist only here."
+                        + " members. Writes that this node has accepted since then, with tokens up to $2, exist "
+                        + "only here."
                         + " Save them, move the data directory away, and run " + REPLACE
             },
             {
                 "replaces a lost disk, and its peers list it as (.*?): .*",
-                "it is replacing a lost disk, but --peers lists it as $1, so it is waiting for a member to connect. If none"
+                "it is replacing a lost disk, but --peers lists it as $1, so it is waiting for a member "
+                        + "to connect. If none"
                         + " does, give the current members in --peers. To restart a cluster of one node, use an empty"
                         + " directory without 'replace'"
             },
@@ -287,7 +298,7 @@ final class ExplanationSentences {
     }
 
     /** Lists all details but one in parentheses; returns an empty text if there are no others. */
-    private String otherDetails(String omitted) {
+    private String formatOtherDetails(String omitted) {
         List<String> others = explanation.details().stream()
                 .filter(detail -> !detail.name().equals(omitted))
                 .map(detail -> detail.name() + ": " + spellOutNodes(detail.value()))
@@ -307,15 +318,15 @@ final class ExplanationSentences {
                 : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
     }
 
-    private boolean has(String name) {
+    private boolean hasDetail(String name) {
         return explanation.detail(name).isPresent();
     }
 
-    private String value(String name) {
+    private String getDetail(String name) {
         return explanation.detail(name).orElse("");
     }
 
-    private String node(String name) {
-        return spellOutNodes(value(name));
+    private String formatNodeDetail(String name) {
+        return spellOutNodes(getDetail(name));
     }
 }

@@ -1,36 +1,40 @@
 package dev.regente.election.kernel;
 
-/** The effects that a kernel can request. No method blocks, and none throws because of the environment. */
+/**
+ * The environment of a {@link Kernel}, through which it sends messages, sets timers and writes records. No method
+ * blocks, and none throws because of the environment.
+ */
 public interface Host<M> {
 
     /**
-     * The monotonic time of this node in nanoseconds. Only differences have a meaning: values may be negative, differ between
-     * nodes and restarts, and are never the time of day. The value does not change during one event.
+     * Returns the monotonic time of this node in nanoseconds. Only differences have a meaning: values may be negative,
+     * differ between nodes and restarts, and are never the time of day. The value does not change during one event.
      */
     long now();
 
     /**
-     * Sends a message once, without any guarantee: it may be lost, late, repeated or overtaken. A kernel must not send messages
-     * to itself.
+     * Sends a message once, without any guarantee: it may be lost, late, repeated or overtaken. A kernel must not send
+     * messages to itself.
      */
     void send(NodeId to, M message);
 
     /**
-     * Starts or restarts the timer of this name. It fires once, at a moment that the host draws from the range: use the range
-     * for jitter.
+     * Starts or restarts the timer of this name. It fires once, at a moment that the host draws from the range: use the
+     * range for jitter.
      *
-     * @param atLeastNanos the shortest time until then; zero or less means as soon as possible
-     * @param atMostNanos the longest planned time until then; on a busy or paused node the timer fires late
+     * @param atLeastNanos the shortest delay; zero or less means as soon as possible
+     * @param atMostNanos the longest planned delay; on a busy or paused node the timer fires late
      */
     void startTimer(String timer, long atLeastNanos, long atMostNanos);
 
-    /** Stops the timer of this name; no effect if none runs. It does not fire any more. */
+    /** Stops the timer of this name, so that it does not fire. Has no effect if the timer is not running. */
     void stopTimer(String timer);
 
     /**
-     * Writes a record. The answer is the event {@link Event.Durable} with this ticket, or {@link Event.PersistFailed}. Writes
-     * to one store become durable in the order of the calls; the host may combine them into one fsync. A crash loses only
-     * records that were not durable yet, and never one without all later ones.
+     * Writes a record. The kernel later receives the event {@link Event.Durable} with the returned ticket, or {@link
+     * Event.PersistFailed}. Writes to one store become durable in the order of the calls; the host may combine them
+     * into one fsync. A crash loses only records that were not durable yet, and if it loses a record, it loses all
+     * later ones too.
      *
      * @param store the name of the store, which keeps all its records or only the last one, as configured in the host
      * @return the ticket, which grows by one with every write of this kernel, across all stores

@@ -11,7 +11,7 @@ public final class InvariantBroken extends RuntimeException {
         this.invariant = invariant;
     }
 
-    /** The name of the broken invariant. */
+    /** Returns the name of the broken invariant. */
     public String invariant() {
         return invariant;
     }

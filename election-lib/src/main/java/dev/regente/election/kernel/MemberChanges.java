@@ -15,8 +15,8 @@ public interface MemberChanges {
      * Returns the requests that inform the kernel of the new members. Called after each change, and at startup if the
      * members differ from those in the settings.
      *
-     * @param isFirstDisk whether this node became a voter with its current disk, and no earlier disk has voted under
-     *     its id
+     * @param isFirstDisk whether this node became a voter with its current data directory, and no earlier directory has
+     *     voted under its id
      */
     List<Ask> changed(Roster members, boolean isFirstDisk);
 

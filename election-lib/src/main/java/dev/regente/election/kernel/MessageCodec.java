@@ -1,8 +1,8 @@
 package dev.regente.election.kernel;
 
 /**
- * Encodes and decodes the messages of a protocol for the real network. Equal messages have equal bytes. Used only on the node's
- * event loop; has no state.
+ * Encodes and decodes the messages of a protocol for the real network. Equal messages have equal bytes. A codec has no
+ * state, and is used only on the node's event loop.
  */
 public interface MessageCodec<M> {
 
@@ -10,8 +10,8 @@ public interface MessageCodec<M> {
     byte[] encode(M message);
 
     /**
-     * Returns the message in these bytes, which must use all of them. They may come from a faulty or hostile peer: do not
-     * allocate more than the size of the input, and throw no other exception.
+     * Returns the message in these bytes, which must use all of them. They may come from a faulty or hostile peer: do
+     * not allocate more than the size of the input, and throw no other exception.
      *
      * @throws MalformedMessage if they are not a message
      */

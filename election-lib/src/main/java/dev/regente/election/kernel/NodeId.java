@@ -1,9 +1,10 @@
 package dev.regente.election.kernel;
 
 /**
- * A configured node. Printed as {@code n3}; ordered by number, which decides between nodes of equal priority.
+ * The id of a node, which is printed like {@code n3}. Ids are ordered by number, which decides between nodes of equal
+ * priority.
  *
- * @param number 1 or more
+ * @param number the number of the node, at least 1
  */
 public record NodeId(int number) implements Comparable<NodeId> {
 
@@ -14,7 +15,7 @@ public record NodeId(int number) implements Comparable<NodeId> {
         }
     }
 
-    /** Shorthand for the constructor. */
+    /** Returns the id with this number. */
     public static NodeId of(int number) {
         return new NodeId(number);
     }
@@ -24,7 +25,8 @@ public record NodeId(int number) implements Comparable<NodeId> {
         return Integer.compare(number, other.number);
     }
 
-    // written out because ids are compared at every heartbeat, and the generated methods of a record are slower
+    // These methods are written by hand because ids are compared at every heartbeat, and the generated methods of a
+    // record are slower.
     @Override
     public boolean equals(Object other) {
         return other instanceof NodeId id && id.number == number;

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The members of a cluster: voters and observers.
  *
- * @param members in the order of configuration, which is the order of a ring; at least one voter
+ * @param members the members in their configured order, which is also the order of a ring; at least one must be a voter
  */
 public record Roster(List<Member> members) {
 
@@ -24,7 +24,8 @@ public record Roster(List<Member> members) {
     /**
      * One configured node.
      *
-     * @param priority a higher one is preferred as leader, then a higher id; never a veto (rule R10)
+     * @param priority the preference for this node as leader. A higher priority wins, and a higher id breaks ties, but
+     *     a voter never refuses a candidate because of its priority
      */
     public record Member(NodeId id, Role role, int priority) {}
 
@@ -43,7 +44,7 @@ public record Roster(List<Member> members) {
         }
     }
 
-    /** Voters 1 to {@code n}, all of priority 0. */
+    /** Creates a roster of the voters 1 to {@code n}, all with priority 0. */
     public static Roster of(int n) {
         List<Member> members = new ArrayList<>();
         for (int i = 1; i <= n; i++) {
@@ -52,7 +53,7 @@ public record Roster(List<Member> members) {
         return new Roster(members);
     }
 
-    /** The ids of the nodes that vote: voters and witnesses, in configured order. */
+    /** Returns the ids of the nodes that vote: voters and witnesses, in configured order. */
     public List<NodeId> voters() {
         List<NodeId> ids = new ArrayList<>();
         for (Member member : members) {
@@ -63,14 +64,16 @@ public record Roster(List<Member> members) {
         return ids;
     }
 
-    /** All members' ids, in configured order. */
+    /** Returns all members' ids, in configured order. */
     public List<NodeId> ids() {
         List<NodeId> ids = new ArrayList<>();
         members.forEach(member -> ids.add(member.id()));
         return ids;
     }
 
-    /** The size of a majority: more than half of the voters. Computed, never configured. */
+    /**
+     * Returns the size of a majority: more than half of the voters. It is always computed, and cannot be configured.
+     */
     public int quorum() {
         int voters = 0;
         for (Member member : members) {
@@ -81,18 +84,18 @@ public record Roster(List<Member> members) {
         return voters / 2 + 1;
     }
 
-    /** Whether this node is configured at all. */
+    /** Returns whether the given node is a member. */
     public boolean contains(NodeId id) {
         return find(id) != null;
     }
 
-    /** Whether this node votes. */
+    /** Returns whether the given node has a vote. */
     public boolean votes(NodeId id) {
         Member member = find(id);
         return member != null && member.role() != Role.OBSERVER;
     }
 
-    /** The member with this id. */
+    /** Returns the member with this id. */
     public Member member(NodeId id) {
         Member member = find(id);
         if (member == null) {
@@ -130,7 +133,9 @@ public record Roster(List<Member> members) {
         return new Roster(all);
     }
 
-    /** Whether there is still a node that may lead after {@link #with} this member. */
+    /**
+     * Returns whether the roster would still have a node that may lead after calling {@link #with} with this member.
+     */
     public boolean couldBeLedWith(Member changed) {
         return changed.role() == Role.VOTER
                 || members.stream()
@@ -157,7 +162,10 @@ public record Roster(List<Member> members) {
         return new Roster(members);
     }
 
-    /** Whether {@code a} is preferred to {@code b} as leader: by priority, then by id. A node that has left comes last. */
+    /**
+     * Returns whether {@code a} is preferred to {@code b} as leader: by priority, then by id. A node that has left
+     * comes last.
+     */
     public boolean outranks(NodeId a, NodeId b) {
         Member one = find(a);
         Member other = find(b);

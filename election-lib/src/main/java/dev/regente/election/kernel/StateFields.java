@@ -10,8 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves and restores the state of a kernel, with one list of its fields for {@link Kernel#save} and {@link Kernel#restore}. When
- * saving, each method stores the value and returns it; when restoring, it returns the stored value:
+ * Saves and restores the state of a kernel, with one list of its fields for {@link Kernel#save} and {@link
+ * Kernel#restore}. When saving, each method stores the value and returns it; when restoring, it returns the stored
+ * value:
  *
  * <pre>
  *   private void fields(StateFields state) {
@@ -52,20 +53,20 @@ public final class StateFields {
         part.fields(new StateFields((Value.Rec) saved));
     }
 
-    /** Whether the state is being saved; otherwise it is being restored. */
+    /** Returns whether the state is being saved; otherwise it is being restored. */
     public boolean saving() {
         return state == null;
     }
 
     /**
-     * Whether to save or restore an optional field, which older saved states do not have. When saving, that is {@code isSet}; when
-     * restoring, whether the state has the field.
+     * Returns whether to save or restore an optional field, which older saved states do not have. When saving, that is
+     * {@code isSet}; when restoring, whether the state has the field.
      */
     public boolean optional(String name, boolean isSet) {
         return saving() ? isSet : state.has(name);
     }
 
-    /** Whether a saved state has this field. */
+    /** Returns whether a saved state has this field. */
     public boolean has(String name) {
         return state.has(name);
     }
@@ -80,7 +81,7 @@ public final class StateFields {
         return saving() ? keep(name, new Value.Num(value), value) : state.integer(name);
     }
 
-    /** Saves or restores a truth value. */
+    /** Saves or restores a boolean. */
     public boolean flag(String name, boolean value) {
         return saving() ? keep(name, new Value.Num(value ? 1 : 0), value) : state.flag(name);
     }

@@ -8,8 +8,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plain data, for the state of a kernel and its durable records. Immutable, comparable by {@code equals}, printable, and with
- * one binary form ({@link ValueCodec}), which is written to disk and hashed for fingerprints.
+ * Plain data, for the state of a kernel and its durable records. Immutable, comparable by {@code equals}, printable,
+ * and with one binary form ({@link ValueCodec}), which is written to disk and hashed for fingerprints.
  */
 public sealed interface Value {
 
@@ -37,18 +37,18 @@ public sealed interface Value {
             this.content = content;
         }
 
-        /** A copy of the content. */
+        /** Returns a copy of the content. */
         public byte[] toArray() {
             return content.clone();
         }
 
-        /** The number of bytes. */
+        /** Returns the number of bytes. */
         public int length() {
             return content.length;
         }
 
         /** Wraps an array, which must not be changed any more. */
-        static Bytes over(byte[] content) {
+        static Bytes wrap(byte[] content) {
             return new Bytes(content);
         }
 
@@ -107,7 +107,7 @@ public sealed interface Value {
             return with(field, new Num(value));
         }
 
-        /** Returns a copy of this record with a truth value added or replaced, kept as 0 or 1. */
+        /** Returns a copy of this record with a boolean added or replaced, kept as 0 or 1. */
         public Rec with(String field, boolean value) {
             return with(field, value ? 1 : 0);
         }
@@ -122,12 +122,12 @@ public sealed interface Value {
             return with(field, node == null ? 0 : node.number());
         }
 
-        /** Whether there is a field of this name. */
+        /** Returns whether there is a field of this name. */
         public boolean has(String field) {
             return fields.containsKey(field);
         }
 
-        /** The field of this name. */
+        /** Returns the field of this name. */
         public Value get(String field) {
             Value value = fields.get(field);
             if (value == null) {
@@ -136,45 +136,45 @@ public sealed interface Value {
             return value;
         }
 
-        /** The number in this field. */
+        /** Returns the number in this field. */
         public long num(String field) {
             return ((Num) get(field)).value();
         }
 
-        /** The number in this field, which fits 32 bits. */
+        /** Returns the number in this field, which fits 32 bits. */
         public int integer(String field) {
             return Math.toIntExact(num(field));
         }
 
-        /** The truth value in this field. */
+        /** Returns the boolean in this field. */
         public boolean flag(String field) {
             return num(field) != 0;
         }
 
-        /** The text in this field. */
+        /** Returns the text in this field. */
         public String text(String field) {
             return ((Text) get(field)).value();
         }
 
-        /** The node in this field, or null. */
+        /** Returns the node in this field, or null. */
         public @Nullable NodeId node(String field) {
             long number = num(field);
             return number == 0 ? null : NodeId.of(Math.toIntExact(number));
         }
 
-        /** The nodes in this field, which {@link Value#nodes} made. */
+        /** Returns the nodes in this field, which {@link Value#nodes} made. */
         public List<NodeId> nodes(String field) {
             List<NodeId> nodes = new ArrayList<>();
             seq(field).forEach(number -> nodes.add(NodeId.of(Math.toIntExact(((Num) number).value()))));
             return nodes;
         }
 
-        /** The sequence in this field. */
+        /** Returns the sequence in this field. */
         public List<Value> seq(String field) {
             return ((Seq) get(field)).items();
         }
 
-        /** The record in this field. */
+        /** Returns the record in this field. */
         public Rec rec(String field) {
             return (Rec) get(field);
         }
@@ -200,12 +200,12 @@ public sealed interface Value {
         return new Bytes(content.clone());
     }
 
-    /** An empty record of this kind, to be filled by {@code with}. */
+    /** Creates an empty record of this kind, to be filled by {@code with}. */
     static Rec rec(String name) {
         return new Rec(name, Map.of());
     }
 
-    /** The numbers of these nodes, in their order. */
+    /** Returns the numbers of these nodes, in their order. */
     static Seq nodes(Iterable<NodeId> nodes) {
         return seq(nodes, node -> of(node.number()));
     }

@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The one binary form of a {@link Value}: a tag byte, then variable-length integers (7 bits a byte, zigzag for numbers),
- * UTF-8 texts and nested values. Equal values have equal bytes.
+ * The one binary form of a {@link Value}: a tag byte, then variable-length integers (7 bits a byte, zigzag for
+ * numbers), UTF-8 texts and nested values. Equal values have equal bytes.
  */
 public final class ValueCodec {
     private static final int NUM = 1;
@@ -41,7 +41,7 @@ public final class ValueCodec {
         }
     }
 
-    /** The bytes of a value. */
+    /** Encodes a value as bytes. */
     public static byte[] encode(Value value) {
         GrowingBuffer out = new GrowingBuffer();
         write(value, out);
@@ -113,7 +113,7 @@ public final class ValueCodec {
                 yield new Value.Num((zigzag >>> 1) ^ -(zigzag & 1));
             }
             case TEXT -> new Value.Text(new String(readBytes(in), StandardCharsets.UTF_8));
-            case BYTES -> Value.Bytes.over(readBytes(in));
+            case BYTES -> Value.Bytes.wrap(readBytes(in));
             case SEQ -> {
                 List<Value> items = new ArrayList<>();
                 for (int left = readSize(in); left > 0; left--) {
@@ -169,7 +169,7 @@ public final class ValueCodec {
 
     private static int readSize(ByteBuffer in) {
         long size = readLong(in);
-        // every item takes at least one byte: a larger size is wrong, and must not allocate memory
+        // Every item takes at least one byte, so a larger size is invalid. Reject it before allocating memory.
         if (size < 0 || size > in.remaining()) {
             throw new IllegalArgumentException("the encoded value declares a size of " + size + ", but only "
                     + in.remaining() + " bytes are left");

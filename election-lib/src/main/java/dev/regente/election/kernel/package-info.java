@@ -3,8 +3,9 @@
  * clock, draws a random number, starts a thread, does I/O or logs.
  *
  * <p>A {@link dev.regente.election.kernel.Kernel} is a deterministic state machine. Its only inputs are {@linkplain
- * dev.regente.election.kernel.Event events}; its only outputs are calls of its {@link dev.regente.election.kernel.Host}. So the
- * same class runs over TCP and disk, in virtual time under faults, and in exhaustive search.
+ * dev.regente.election.kernel.Event events}; its only outputs are calls of its {@link
+ * dev.regente.election.kernel.Host}. So the same class runs over TCP and disk, in virtual time under faults, and in
+ * exhaustive search.
  */
 @NullMarked
 package dev.regente.election.kernel;

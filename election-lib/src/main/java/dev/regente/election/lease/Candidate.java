@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entry in a lease store's list of candidates.
  *
- * @param number 1 or more; free again when the entry is gone
+ * @param number the number of the candidate, at least 1. Another process may take the number once the entry is removed
  * @param identity a random number of its process
  * @param address where it listens for other candidates; null if it has no open port
  * @param heartbeats a counter that the candidate increments regularly while it is alive
  * @param settings the settings that all candidates must share, and the lease, as text; at most 300 characters
- * @param secret the key of the candidates' connections; empty unless the store {@linkplain LeaseStore.Settings#keepsKey keeps it}
+ * @param secret the key of the candidates' connections; empty unless the store {@linkplain LeaseStore.Settings#keepsKey
+ *     keeps it}
  */
 public record Candidate(
         int number, long identity, @Nullable String address, long heartbeats, String settings, String secret) {
-    /** Whether this is the same process as another one. */
+    /** Returns whether both entries belong to the same process. */
     public boolean isSame(Candidate other) {
         return number == other.number && identity == other.identity;
     }

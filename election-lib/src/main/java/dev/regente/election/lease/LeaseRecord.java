@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param token the fencing token of the holder, or of the last one
  * @param holder the number of the candidate that holds the record; 0 if it is free or its holder is unknown
  * @param identity a random number of the holder's process, which includes its {@link #lease}; 0 if the record is free
- * @param version differs in each record that a process writes
+ * @param version a number that differs in each record that a process writes
  */
 public record LeaseRecord(long token, int holder, long identity, long version) {
     /** The record that nobody has ever held. */
@@ -21,8 +21,8 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
      * Creates a record with an unknown holder, to replace one that may have been deleted while its leader was still
      * running. At the level {@code leased}, each candidate waits a whole lease after it first sees this record.
      *
-     * @param highestToken at least the highest token that the lost record ever had
-     * @param longestLease at least the lease of its last holder
+     * @param highestToken an upper bound for the tokens that the lost record ever had
+     * @param longestLease an upper bound for the lease of the lost record's last holder
      */
     public static LeaseRecord unknown(long highestToken, Duration longestLease) {
         return new LeaseRecord(highestToken, 0, newIdentity(longestLease), 0);

@@ -21,7 +21,10 @@ public interface LeaseStore {
         return new Settings("store", false, true, null, Settings.INTERVAL);
     }
 
-    /** Returns the lease of an election that sets none: 3 s. It should outlast the usual pauses of this store. */
+    /**
+     * Returns the lease for an election that does not configure one; the default is 3 s. The lease should outlast the
+     * usual pauses of this store.
+     */
     default Duration defaultLease() {
         return Duration.ofSeconds(3);
     }
@@ -46,9 +49,11 @@ public interface LeaseStore {
      * How candidates use a store.
      *
      * @param name what messages call the store, after "the"; for example {@code database}
-     * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key of their own
+     * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key
+     *     of their own
      * @param hasPort whether this node may listen, and connect to the others
-     * @param address the {@code host:port} for the others; null if it follows from where this node listens
+     * @param address the {@code host:port} at which the other candidates reach this node, or null to derive it from the
+     *     address on which this node listens
      * @param interval the time between two calls of {@link Session#renew}
      */
     record Settings(
@@ -60,27 +65,31 @@ public interface LeaseStore {
         /** The usual interval: ten seconds. */
         public static final Duration INTERVAL = Duration.ofSeconds(10);
 
-        /** Throws {@link IllegalArgumentException} if the address is no {@code host:port}. */
+        /** Throws {@link IllegalArgumentException} if the address does not have the form {@code host:port}. */
         public Settings {
             address = address == null ? null : Address.parse(address).toString();
         }
     }
 
     /**
-     * The operations of one node, called by one thread at a time. Each is <b>linearizable</b> and durable: no cache or replica that
-     * may be behind answers it. Each may block, but must end within seconds.
+     * The operations of one node, called by one thread at a time. Each is <b>linearizable</b> and durable: no cache or
+     * replica that may be behind answers it. Each may block, but must end within seconds.
      *
-     * <p>An exception means an <b>unknown outcome</b>: a write may have taken effect, or may do so at any later time if its condition
-     * holds then. Regente finds out by reading. The message is shown in {@code explain()}, so it must contain no secret.
+     * <p>An exception means an <b>unknown outcome</b>: a write may have taken effect, or may do so at any later time if
+     * its condition holds then. Regente finds out by reading. The message is shown in {@code explain()}, so it must
+     * contain no secret.
      */
     interface Session {
         /**
-         * Returns the record of an election. A missing one is {@link LeaseRecord#FIRST} only if it cannot have been deleted; otherwise
-         * the store creates a {@link LeaseRecord#unknown} one.
+         * Returns the record of an election. A missing one is {@link LeaseRecord#FIRST} only if it cannot have been
+         * deleted; otherwise the store creates a {@link LeaseRecord#unknown} one.
          */
         LeaseRecord read(String election) throws IOException;
 
-        /** Replaces the record if all its values are the expected ones. Returns {@code next} if it did, or else the present record. */
+        /**
+         * Replaces the record if all its values are the expected ones. Returns {@code next} if it did, or else the
+         * present record.
+         */
         LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException;
 
         /** Returns all candidates, in the order of their numbers. */
@@ -115,7 +124,10 @@ public interface LeaseStore {
         void run() throws IOException;
     }
 
-    /** Thrown if one election cannot use its record until somebody intervenes. Its leader stops at once. Nothing was written, and other elections go on. */
+    /**
+     * Thrown if one election cannot use its record until somebody intervenes. Its leader stops at once. Nothing was
+     * written, and other elections go on.
+     */
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 

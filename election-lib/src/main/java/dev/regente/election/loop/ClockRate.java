@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Compares the rates of the clocks of two nodes, by the times at which one sends and the other receives messages. A node cannot
- * detect a difference alone if its system corrects all of its clocks together. Not thread-safe.
+ * Compares the rates of the clocks of two nodes, by the times at which one sends and the other receives messages. A
+ * node cannot detect a difference alone if its system corrects all of its clocks together. Not thread-safe.
  *
- * <p>Messages can be delayed, so only the fastest of each second counts. The network can become slower for a moment, so only a
- * difference that lasts for some seconds is reported.
+ * <p>Messages can be delayed, so only the fastest of each second counts. The network can become slower for a moment, so
+ * only a difference that lasts for some seconds is reported.
  */
 public final class ClockRate {
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -25,7 +25,9 @@ public final class ClockRate {
     /** The rate differences of the last seconds, kept only while all of them exceed the limit in the same direction. */
     private final List<Double> excesses = new ArrayList<>();
 
-    /** The time of receipt and the delay of a message. Two clocks measure the delay, so only differences have a meaning. */
+    /**
+     * The time of receipt and the delay of a message. Two clocks measure the delay, so only differences have a meaning.
+     */
     private record Message(long receivedNanos, long lagNanos) {}
 
     /**

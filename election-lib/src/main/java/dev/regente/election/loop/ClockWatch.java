@@ -9,10 +9,16 @@ import java.nio.file.Path;
  */
 public final class ClockWatch {
     private static final long MILLI = 1_000_000L;
-    /** Shorter stops are ignored. More than the resolution of the clocks, and within the safety margin of any sensible lease. */
+    /**
+     * Shorter stops are ignored. More than the resolution of the clocks, and within the safety margin of any sensible
+     * lease.
+     */
     private static final long TOLERANCE_NANOS = 20 * MILLI;
 
-    /** The longest time between two readings of all clocks. In one second, a slow clock correction stays within the tolerance. */
+    /**
+     * The longest time between two readings of all clocks. In one second, a slow clock correction stays within the
+     * tolerance.
+     */
     private static final long INTERVAL_NANOS = 1_000 * MILLI;
 
     private static final boolean CORRECTS_WALL_ALONE =

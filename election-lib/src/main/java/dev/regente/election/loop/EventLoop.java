@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A thread that waits for sockets, timers and tasks, and handles one event at a time.
  *
- * <p>After a pause of the process both messages and timers are due. A timer fires only after the sockets were polled later than its
- * time, so that a node does not suspect peers whose heartbeats have already arrived.
+ * <p>After a pause of the process both messages and timers are due. A timer fires only after the sockets were polled
+ * later than its time, so that a node does not suspect peers whose heartbeats have already arrived.
  */
 public final class EventLoop implements Timers {
     private static final long MILLI = 1_000_000L;
@@ -76,7 +76,10 @@ public final class EventLoop implements Timers {
         selector.wakeup();
     }
 
-    /** Fails the loop, because another thread without which it cannot work has failed. Thread-safe, and allocates nothing. */
+    /**
+     * Fails the loop, because another thread without which it cannot work has failed. Thread-safe, and allocates
+     * nothing.
+     */
     public void report(Throwable failure) {
         reported = failure;
         selector.wakeup();
@@ -105,15 +108,18 @@ public final class EventLoop implements Timers {
         afterEvent.add(task);
     }
 
-    /** Returns the monotonic nanoseconds at the start of the event or the last {@link #refreshTime}. Call it on the loop only. */
+    /**
+     * Returns the monotonic nanoseconds at the start of the event or the last {@link #refreshTime}. Call it on the loop
+     * only.
+     */
     @Override
     public long now() {
         return now;
     }
 
     /**
-     * Reads the clock again. Call it before measuring from the receipt of a message: the process may have been paused since the
-     * start of the event. Call it on the loop only.
+     * Reads the clock again. Call it before measuring from the receipt of a message: the process may have been paused
+     * since the start of the event. Call it on the loop only.
      */
     public void refreshTime() {
         now = NanoClock.nanos();

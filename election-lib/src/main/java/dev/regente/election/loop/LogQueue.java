@@ -114,8 +114,8 @@ public final class LogQueue {
     }
 
     /**
-     * Waits for the lines that are queued now, for at most a second. The time for which the log has been blocked counts too, so that
-     * many calls do not add up. A thread of a node does not wait.
+     * Waits for the lines that are queued now, for at most a second. The time for which the log has been blocked counts
+     * too, so that many calls do not add up. A thread of a node does not wait.
      */
     public void flush() {
         Line last;

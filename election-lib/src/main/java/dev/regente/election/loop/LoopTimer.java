@@ -7,7 +7,10 @@ public final class LoopTimer {
     private final Runnable action;
     private long dueNanos;
     private boolean started;
-    /** The time by which the queue sorts this timer, never after {@link #dueNanos}. The queue owns this field and the next two. */
+    /**
+     * The time by which the queue sorts this timer, never after {@link #dueNanos}. The queue owns this field and the
+     * next two.
+     */
     long queuedNanos;
 
     boolean queued;

@@ -1,8 +1,9 @@
 package dev.regente.election.loop;
 
 /**
- * Reads the clocks of the machine; no other class of this library reads a clock for its decisions. The monotonic clock counts
- * nanoseconds, may be negative, and may stop while the machine is suspended. The wall clock serves only to detect that.
+ * Reads the clocks of the machine; no other class of this library reads a clock for its decisions. The monotonic clock
+ * counts nanoseconds, may be negative, and may stop while the machine is suspended. The wall clock serves only to
+ * detect that.
  */
 public final class NanoClock {
     private NanoClock() {}
@@ -12,7 +13,10 @@ public final class NanoClock {
         return System.nanoTime();
     }
 
-    /** Returns the wall clock in milliseconds. It may be set at any time: use it only to detect that the other clock was stopped. */
+    /**
+     * Returns the wall clock in milliseconds. It may be set at any time: use it only to detect that the other clock was
+     * stopped.
+     */
     public static long wallMillis() {
         return System.currentTimeMillis();
     }

@@ -1,6 +1,8 @@
 package dev.regente.election.loop;
 
-/** Timers of a thread that has no event loop, and fires them when it has nothing else to do. Used on that thread only. */
+/**
+ * Timers of a thread that has no event loop, and fires them when it has nothing else to do. Used on that thread only.
+ */
 public final class PolledTimers implements Timers {
     private final TimerQueue queue = new TimerQueue();
 
@@ -15,7 +17,10 @@ public final class PolledTimers implements Timers {
         return new LoopTimer(queue, this, action);
     }
 
-    /** Fires the first timer if it is due. Returns the nanoseconds until the next call is due; {@link Long#MAX_VALUE} for never. */
+    /**
+     * Fires the first timer if it is due. Returns the nanoseconds until the next call is due; {@link Long#MAX_VALUE}
+     * for never.
+     */
     public long fireNext() {
         LoopTimer first = queue.findFirstDue();
         long left = first == null ? Long.MAX_VALUE : Math.max(0, first.dueNanos() - now());

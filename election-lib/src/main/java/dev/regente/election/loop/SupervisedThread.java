@@ -7,9 +7,9 @@ import java.util.function.Consumer;
  * A daemon thread that survives every exception and {@link Error} of its work, including {@code OutOfMemoryError}, and
  * reports each to a handler.
  *
- * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to a handler. The handler may
- * fail too, mostly because there is still no memory; it is then called again until it returns. So it must be able to continue what
- * an earlier call has begun. This class allocates nothing after its creation.
+ * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to a handler. The
+ * handler may fail too, mostly because there is still no memory; it is then called again until it returns. So it must
+ * be able to continue what an earlier call has begun. This class allocates nothing after its creation.
  */
 public final class SupervisedThread {
     /** The logger keeps the name that earlier releases gave it, because operators configure loggers by name. */

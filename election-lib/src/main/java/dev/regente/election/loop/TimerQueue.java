@@ -3,8 +3,8 @@ package dev.regente.election.loop;
 import java.util.TreeSet;
 
 /**
- * The started timers of a loop, sorted by time. Most timers are restarted often and never fire. So stopping or postponing a timer
- * does not change the queue; its position is corrected when it reaches the front. Not thread-safe.
+ * The started timers of a loop, sorted by time. Most timers are restarted often and never fire. So stopping or
+ * postponing a timer does not change the queue; its position is corrected when it reaches the front. Not thread-safe.
  */
 final class TimerQueue {
     private final TreeSet<LoopTimer> queue = new TreeSet<>(TimerQueue::compare);

@@ -54,8 +54,8 @@ public final class MemberClient {
     }
 
     /**
-     * Returns the {@link Listing} of the leader. If no leader answers, that of a node that knows one, else that of the first member that
-     * answers, else {@link Refused}.
+     * Returns the {@link Listing} of the leader. If no leader answers, that of a node that knows one, else that of the
+     * first member that answers, else {@link Refused}.
      */
     public MemberAnswer list() throws InterruptedException {
         StringBuilder problems = new StringBuilder();

@@ -40,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
-    /** How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them yet. */
+    /**
+     * How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them
+     * yet.
+     */
     private static final long UNREACHABLE_GRACE_NANOS = 3_000_000_000L;
 
     /** What the service needs of its election. Called on the loop. */
@@ -113,7 +116,7 @@ public final class MemberService {
                     .<MemberAnswer>map(leader -> new Redirect(leader.id(), leader.address()))
                     .orElse(Wait.NO_LEADER);
         }
-        MemberAnswer answer = rights.refusal(asker, change, kernel.record().removedMembers())
+        MemberAnswer answer = rights.refusal(asker, change, kernel.record().collectRemovedMembers())
                 .or(host::findReasonMembersAreFixed)
                 .<MemberAnswer>map(Refused::new)
                 .orElseGet(() -> change(change));
@@ -136,7 +139,7 @@ public final class MemberService {
     }
 
     private Listing list() {
-        Map<NodeId, String> links = loop.links();
+        Map<NodeId, String> links = loop.describeLinks();
         List<Line> lines = new ArrayList<>();
         for (Member each : host.members()) {
             String leads = each.id().equals(kernel.leader()) ? Line.LEADS : "";
@@ -163,7 +166,7 @@ public final class MemberService {
     // ------------------------------------------------------------------ changes
 
     private MemberAnswer change(Change change) {
-        List<NodeId> old = loop.peersWithoutMembershipSupport();
+        List<NodeId> old = loop.findPeersWithoutMembershipSupport();
         if (!old.isEmpty()) {
             return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
@@ -204,7 +207,7 @@ public final class MemberService {
         if (present.votes()) {
             return new Refused(id + " is a " + MemberCodec.word(present.role()) + " already");
         }
-        String link = loop.links().getOrDefault(id, "not connected");
+        String link = loop.describeLinks().getOrDefault(id, "not connected");
         if (!link.equals(Mesh.CONNECTED)) {
             return new Wait(
                     id + " must connect before it gets a vote: start it, with itself as /observer in its peers (" + link
@@ -287,7 +290,7 @@ public final class MemberService {
      */
     private Optional<MemberAnswer> checkMajorityRemains(List<Member> next, NodeId changed) {
         Roster roster = new Configuration(0, 0, next).roster(self);
-        Map<NodeId, String> links = loop.links();
+        Map<NodeId, String> links = loop.describeLinks();
         Set<NodeId> silent = new TreeSet<>(roster.voters());
         silent.removeIf(each -> each.equals(self)
                 || each.equals(changed)

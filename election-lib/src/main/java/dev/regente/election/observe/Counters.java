@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Collects the metrics of an election in a bounded amount of memory and writes them in the Prometheus text format. Use one object
- * for each node; the elections of a node may share it. Thread-safe.
+ * Collects the metrics of an election in a bounded amount of memory and writes them in the Prometheus text format. Use
+ * one object for each node; the elections of a node may share it. Thread-safe.
  *
  * <pre>{@code
  * Counters counters = new Counters();
@@ -110,7 +110,7 @@ public final class Counters implements ElectionMetrics {
 
     /** Returns the number of elections that began, by cause. */
     public Map<String, Long> elections() {
-        return sums(elections);
+        return sumByLabel(elections);
     }
 
     /** Returns the number of leaderships of this node that began. */
@@ -120,17 +120,17 @@ public final class Counters implements ElectionMetrics {
 
     /** Returns the number of leaderships of this node that ended, by reason. */
     public Map<String, Long> endedLeads() {
-        return sums(endedLeads);
+        return sumByLabel(endedLeads);
     }
 
     /** Returns the number of missed heartbeats of other leaders, by leader. */
     public Map<String, Long> heartbeatsMissed() {
-        return sums(missed);
+        return sumByLabel(missed);
     }
 
     /** Returns the number of callbacks of the application that threw an exception, by name. */
     public Map<String, Long> callbackFailures() {
-        return sums(failedCallbacks);
+        return sumByLabel(failedCallbacks);
     }
 
     /** Returns the number of detected pauses of this process. */
@@ -138,7 +138,7 @@ public final class Counters implements ElectionMetrics {
         return pauses.count();
     }
 
-    /** Returns the number of acknowledged rounds that extended a leadership of this node. */
+    /** Returns how many times a leadership of this node was extended. */
     public long extensions() {
         return slack.count();
     }
@@ -148,12 +148,12 @@ public final class Counters implements ElectionMetrics {
         return writes.count();
     }
 
-    /** Returns the number of measured acknowledgements of peers. */
+    /** Returns the number of heartbeat round trips that were measured. */
     public long echoes() {
         return echoes.values().stream().mapToLong(Histogram::count).sum();
     }
 
-    private static Map<String, Long> sums(Map<String, LongAdder> counts) {
+    private static Map<String, Long> sumByLabel(Map<String, LongAdder> counts) {
         Map<String, Long> sums = new TreeMap<>();
         counts.forEach((label, count) -> sums.put(label, count.sum()));
         return sums;
@@ -162,33 +162,35 @@ public final class Counters implements ElectionMetrics {
     /**
      * Returns all metrics in the Prometheus text format 0.0.4.
      *
-     * @param labels labels for every line, such as {@code node}; names consist of letters, digits and _
+     * @param labels the labels to add to every line, such as {@code node}; their names consist of letters, digits and _
      */
     public String toPrometheus(Map<String, String> labels) {
         PrometheusText text = new PrometheusText(labels);
-        text.counters(
+        text.writeCounters(
                 "regente_elections_total",
                 "Times that no leader was known any more: start, silent, released, quorum-lost and others.",
                 "cause",
-                sums(elections));
-        text.counter("regente_leads_total", "Times that this node became the leader.", leads.sum());
-        text.counters("regente_leads_ended_total", "Leaderships of this node that ended.", "reason", sums(endedLeads));
-        text.histogram("regente_lead_tenure_seconds", "How long the leaderships of this node lasted.", tenure);
-        text.histogram("regente_lease_slack_seconds", "Time that was left of the lease when it was renewed.", slack);
-        text.histogram("regente_record_write_seconds", "Duration of a disk write, mostly its fsync.", writes);
-        text.histograms("regente_echo_seconds", "Round-trip time of a heartbeat.", "peer", echoes);
-        text.counters(
+                sumByLabel(elections));
+        text.writeCounter("regente_leads_total", "Times that this node became the leader.", leads.sum());
+        text.writeCounters(
+                "regente_leads_ended_total", "Leaderships of this node that ended.", "reason", sumByLabel(endedLeads));
+        text.writeHistogram("regente_lead_tenure_seconds", "How long the leaderships of this node lasted.", tenure);
+        text.writeHistogram(
+                "regente_lease_slack_seconds", "Time that was left of the lease when it was renewed.", slack);
+        text.writeHistogram("regente_record_write_seconds", "Duration of a disk write, mostly its fsync.", writes);
+        text.writeHistograms("regente_echo_seconds", "Round-trip time of a heartbeat.", "peer", echoes);
+        text.writeCounters(
                 "regente_heartbeats_missed_total",
                 "Heartbeats of the leader that did not arrive in time.",
                 "leader",
-                sums(missed));
-        text.histogram(
+                sumByLabel(missed));
+        text.writeHistogram(
                 "regente_pause_seconds", "Pauses of this process or machine: a timer was 50 ms late or more.", pauses);
-        text.counters(
+        text.writeCounters(
                 "regente_callback_failures_total",
                 "Callbacks of the application that threw an exception.",
                 "callback",
-                sums(failedCallbacks));
+                sumByLabel(failedCallbacks));
         return text.toString();
     }
 }

@@ -26,20 +26,23 @@ import java.util.stream.Collectors;
  * A read-only HTTP endpoint for one election, or for a node with many, on the JDK's HTTP server:
  *
  * <ul>
- *   <li>{@code /live}: 200 while the node takes part, else 503; for a supervisor that restarts processes
- *   <li>{@code /ready}: 200 while a leader is known and this node has its vote, else 503
+ *   <li>{@code /live}: 200 while the node takes part in the election, else 503; a supervisor can use it to decide on a
+ *     restart
+ *   <li>{@code /ready}: 200 while a leader is known and this node can vote, else 503
  *   <li>{@code /leader}: the known leader, as JSON
  *   <li>{@code /token}: 200 and the fencing token while this node leads, else 503; for scripts
  *   <li>{@code /explain}: the reason for the present leader, or for having none, as JSON
  *   <li>{@code /metrics}: counters in the Prometheus text form
  * </ul>
  *
- * <p>On a node with many elections, these cover all of them: {@code /ready} requires a leader of each, {@code /leader} and {@code
- * /explain} return lists. {@code ?election=NAME} selects one election; the answer is 404 while it is not open.
+ * <p>On a node with many elections, these cover all of them: {@code /ready} requires a leader of each, {@code /leader}
+ * and {@code /explain} return lists. {@code ?election=NAME} selects one election; the answer is 404 while it is not
+ * open.
  *
- * <p>By default it listens on loopback. It has neither authentication nor encryption: to give others access, use a reverse proxy
- * that you trust. Limits: 16 requests at a time, no request bodies. When more arrive, requests that are older than half a second
- * are dropped, the oldest first, so clients that never finish theirs block nobody. Needs the module {@code jdk.httpserver}.
+ * <p>By default it listens on loopback. It has neither authentication nor encryption: to give others access, use a
+ * reverse proxy that you trust. Limits: 16 requests at a time, no request bodies. When more arrive, requests that are
+ * older than half a second are dropped, the oldest first, so clients that never finish theirs block nobody. Needs the
+ * module {@code jdk.httpserver}.
  */
 public final class ElectionHttp implements AutoCloseable {
     private static final int BACKLOG = 64;
@@ -74,7 +77,7 @@ public final class ElectionHttp implements AutoCloseable {
      * Starts the endpoint on loopback.
      *
      * @param counters the metrics of the election
-     * @param port 0 lets the system choose
+     * @param port the port to listen on, or 0 to let the system choose
      * @throws IOException if it cannot listen there
      */
     public static ElectionHttp start(Election election, Counters counters, int port) throws IOException {
@@ -107,7 +110,7 @@ public final class ElectionHttp implements AutoCloseable {
         ElectionHttp http = new ElectionHttp(source, counters, HttpServer.create(address, BACKLOG));
         http.server.setExecutor(http.threads);
         http.server.createContext("/", http::handle);
-        // the JDK's thread that accepts requests is created in the group of the thread that calls start()
+        // The JDK's thread that accepts requests is created in the group of the thread that calls start().
         WatchedThreads group = new WatchedThreads(source.config().self().toString());
         CompletableFuture.runAsync(http.server::start, start -> new Thread(group, start, "starter").start())
                 .join();
@@ -123,7 +126,7 @@ public final class ElectionHttp implements AutoCloseable {
         try (exchange) {
             String method = exchange.getRequestMethod();
             Answer answer = method.equals("GET") || method.equals("HEAD")
-                    ? answer(exchange.getRequestURI())
+                    ? route(exchange.getRequestURI())
                     : new Answer(405, TEXT, "only GET and HEAD\n");
             byte[] body = answer.body().getBytes(StandardCharsets.UTF_8);
             exchange.getResponseHeaders().set("Content-Type", answer.type());
@@ -140,9 +143,9 @@ public final class ElectionHttp implements AutoCloseable {
         }
     }
 
-    private Answer answer(URI uri) {
+    private Answer route(URI uri) {
         List<Election> all = source.elections().get();
-        Optional<String> name = selectedElection(uri.getRawQuery());
+        Optional<String> name = parseElectionParameter(uri.getRawQuery());
         if (name.isPresent()) {
             all = all.stream()
                     .filter(each -> source.isOfMany() && each.name().equals(name.get()))
@@ -153,18 +156,18 @@ public final class ElectionHttp implements AutoCloseable {
         }
         boolean one = name.isPresent() || !source.isOfMany();
         return switch (uri.getPath()) {
-            case "/live" -> live(all, one);
-            case "/ready" -> ready(all);
-            case "/leader" -> new Answer(200, JSON, json(all, one, Status::leaderJson));
-            case "/token" -> one ? token(all.get(0)) : new Answer(400, TEXT, "give ?election=NAME\n");
-            case "/explain" -> new Answer(200, JSON, json(all, one, Status::explainJson));
-            case "/metrics" -> new Answer(200, PROMETHEUS, metrics(all));
+            case "/live" -> answerLive(all, one);
+            case "/ready" -> answerReady(all);
+            case "/leader" -> new Answer(200, JSON, formatJson(all, one, Status::formatLeaderJson));
+            case "/token" -> one ? answerToken(all.get(0)) : new Answer(400, TEXT, "give ?election=NAME\n");
+            case "/explain" -> new Answer(200, JSON, formatJson(all, one, Status::formatExplainJson));
+            case "/metrics" -> new Answer(200, PROMETHEUS, formatMetrics(all));
             default -> new Answer(404, TEXT, "/live /ready /leader /token /explain /metrics\n");
         };
     }
 
     /** Returns the value of the parameter {@code election}, if present. */
-    private static Optional<String> selectedElection(String query) {
+    private static Optional<String> parseElectionParameter(String query) {
         for (String part : query == null ? new String[0] : query.split("&", -1)) {
             if (part.startsWith("election=")) {
                 try {
@@ -177,7 +180,7 @@ public final class ElectionHttp implements AutoCloseable {
         return Optional.empty();
     }
 
-    private Answer live(List<Election> all, boolean one) {
+    private Answer answerLive(List<Election> all, boolean one) {
         Explanation state = one ? all.get(0).explain() : source.state().get();
         if (Health.whyNotLive(state).isPresent()) {
             return new Answer(503, TEXT, state.toSentence() + "\n");
@@ -185,7 +188,7 @@ public final class ElectionHttp implements AutoCloseable {
         return new Answer(200, TEXT, one ? state.toSentence() + "\n" : all.size() + " elections are open\n");
     }
 
-    private static Answer ready(List<Election> all) {
+    private static Answer answerReady(List<Election> all) {
         List<String> leaderless = all.stream()
                 .filter(each -> each.leadership().leader().isEmpty())
                 .map(Election::name)
@@ -199,19 +202,19 @@ public final class ElectionHttp implements AutoCloseable {
                 .orElse(new Answer(200, TEXT, "a leader is known\n"));
     }
 
-    private static Answer token(Election election) {
+    private static Answer answerToken(Election election) {
         return election.lead()
-                .map(lead -> new Answer(200, TEXT, Status.token(lead) + "\n"))
+                .map(lead -> new Answer(200, TEXT, Status.tokenOrZero(lead) + "\n"))
                 .orElse(new Answer(503, TEXT, "this node does not lead\n"));
     }
 
-    private static String json(List<Election> all, boolean one, Function<Election, String> each) {
+    private static String formatJson(List<Election> all, boolean one, Function<Election, String> each) {
         return one
                 ? each.apply(all.get(0)) + "\n"
                 : "[" + all.stream().map(each).collect(Collectors.joining(",\n")) + "]\n";
     }
 
-    private String metrics(List<Election> all) {
+    private String formatMetrics(List<Election> all) {
         Map<String, String> labels = new TreeMap<>();
         labels.put("cluster", source.config().cluster());
         labels.put("node", Integer.toString(source.config().self().number()));

@@ -18,9 +18,9 @@ import javax.management.ObjectName;
  * <ul>
  *   <li>an election on a node of its own: {@code dev.regente:type=Election,cluster="orders",node=1}, an {@link
  *       ElectionMXBean}
- *   <li>one of many: the same with {@code ,election="duty-17"}
- *   <li>a node of many, with all that are open on it: {@code dev.regente:type=ElectionNode,cluster="orders",node=1}, an
- *       {@link ElectionNodeMXBean}
+ *   <li>one of a node's many elections: the same name with {@code ,election="duty-17"}
+ *   <li>a node with many elections, covering all that are open on it: {@code
+ *     dev.regente:type=ElectionNode,cluster="orders",node=1}, an {@link ElectionNodeMXBean}
  * </ul>
  */
 public final class ElectionJmx implements AutoCloseable {
@@ -43,7 +43,8 @@ public final class ElectionJmx implements AutoCloseable {
     }
 
     /**
-     * Registers a started node with many elections, including those that are opened later; closing the result unregisters it.
+     * Registers a started node with many elections, including those that are opened later; closing the result
+     * unregisters it.
      *
      * @throws IllegalStateException if a node of this name is registered, or the server refuses it
      */

@@ -5,13 +5,13 @@ public interface ElectionMXBean {
     /** Returns the name of the cluster. */
     String getCluster();
 
-    /** Returns the name of the election among many; empty for one on its own node. */
+    /** Returns the name of the election on a node with many elections, or an empty text if the node has only one. */
     String getName();
 
     /** Returns the number of this node. */
     int getNode();
 
-    /** Whether this node leads, at this moment. */
+    /** Returns whether this node leads at this moment. */
     boolean isLeading();
 
     /** Returns the number of the known leader, 0 if none. */
@@ -20,10 +20,10 @@ public interface ElectionMXBean {
     /** Returns the term of the known leader, 0 if none. */
     long getTerm();
 
-    /** Returns the token of this node's lead, 0 if it does not lead. */
+    /** Returns the fencing token of this node's leadership, or 0 if it does not lead. */
     long getToken();
 
-    /** Returns how long this node's lead lasts if it is not extended, 0 if it does not lead. */
+    /** Returns how long this node's leadership lasts if it is not extended, or 0 if it does not lead. */
     long getRemainingMillis();
 
     /** Explains why this node leads, or which node does, or why there is no leader. */
@@ -32,9 +32,15 @@ public interface ElectionMXBean {
     /** Returns warnings about this configuration. */
     String[] getAdvice();
 
-    /** Transfers the leadership to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
+    /**
+     * Transfers the leadership to the node {@code target}, or to the best follower if that is 0, and describes the
+     * result. Blocks for at most ten seconds.
+     */
     String handOff(int target);
 
-    /** Gives up the leadership, if this node has it, and is no candidate for this long. */
+    /**
+     * Gives up the leadership, if this node has it, and keeps the node from being a candidate for {@code millis}
+     * milliseconds.
+     */
     void stepDown(long millis);
 }

@@ -1,8 +1,8 @@
 package dev.regente.election.observe;
 
 /**
- * The JMX view of a node with many elections; registered by {@link ElectionJmx}. For an election that is not open, methods return
- * {@code not-open}, 0 or false, and never fail.
+ * The JMX view of a node with many elections; registered by {@link ElectionJmx}. For an election that is not open,
+ * methods return {@code not-open}, 0 or false, and never fail.
  */
 public interface ElectionNodeMXBean {
     /** Returns the name of the cluster. */
@@ -26,15 +26,21 @@ public interface ElectionNodeMXBean {
     /** Returns the number of the known leader of this election, 0 if none. */
     int leader(String election);
 
-    /** Returns the token of this node's lead in this election, 0 if it does not lead. */
+    /** Returns the fencing token of this node's leadership in this election, or 0 if it does not lead. */
     long token(String election);
 
     /** Explains why this node leads this election, or which node does, or why there is no leader. */
     String explain(String election);
 
-    /** Hands off this lead to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
+    /**
+     * Transfers the leadership of the election to the node {@code target}, or to the best follower if that is 0, and
+     * describes the result. Blocks for at most ten seconds.
+     */
     String handOff(String election, int target);
 
-    /** Gives up this leadership, if this node has it, and is no candidate for {@code millis}. Returns false if the election is not open. */
+    /**
+     * Gives up this leadership, if this node has it, and keeps the node from being a candidate for {@code millis}
+     * milliseconds. Returns false if the election is not open.
+     */
     boolean stepDown(String election, long millis);
 }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * {"event":"leader","node":1,"leader":3,"term":7,"token":null,"reason":"heard","nanos":123456,"wallMillis":1767225600000}
  * }</pre>
  *
- * <p>{@code event} is {@code started}, {@code suspect} and {@code trust} (with {@code peer}), {@code leader}, {@code elected},
- * {@code revoked}, or {@code explain} for all others. {@code leader} and {@code term} are those known after the event, {@code
- * token} is that of the leadership that begins or ends. The formatter remembers the leader, so use one for each election. Not
- * thread-safe.
+ * <p>{@code event} is {@code started}, {@code suspect} and {@code trust} (with {@code peer}), {@code leader}, {@code
+ * elected}, {@code revoked}, or {@code explain} for all others. {@code leader} and {@code term} are those known after
+ * the event, {@code token} is that of the leadership that begins or ends. The formatter remembers the leader, so use
+ * one for each election. Not thread-safe.
  */
 public final class EventJson {
     private final int self;
@@ -26,7 +26,7 @@ public final class EventJson {
     /**
      * Creates a formatter for the events of one node.
      *
-     * @param self its number
+     * @param self the number of the node
      */
     public EventJson(int self) {
         this.self = self;
@@ -42,11 +42,11 @@ public final class EventJson {
         JsonLine line = new JsonLine()
                 .with("event", word(event.kind()))
                 .with("node", self)
-                .with("leader", number(event.kind() == Kind.ELECTED ? NodeId.of(self) : leader))
+                .with("leader", toNodeNumber(event.kind() == Kind.ELECTED ? NodeId.of(self) : leader))
                 .with("term", lead ? event.term() : term)
                 .with("token", lead && event.term() > 0 ? event.term() : null);
         if (event.kind() == Kind.SUSPECT || event.kind() == Kind.TRUST) {
-            line.with("peer", number(event.node()));
+            line.with("peer", toNodeNumber(event.node()));
         }
         return line.withWholeText("reason", reason(event))
                 .with("nanos", event.nanos())
@@ -54,7 +54,7 @@ public final class EventJson {
                 .toString();
     }
 
-    /** Returns the value of {@code event} for a kind. Kinds without their own value are explanations. */
+    /** Returns the value of {@code event} for a kind. Kinds without a value of their own map to {@code explain}. */
     public static String word(Kind kind) {
         return switch (kind) {
             case STARTED -> "started";
@@ -79,7 +79,7 @@ public final class EventJson {
         };
     }
 
-    private static @Nullable Integer number(@Nullable NodeId id) {
+    private static @Nullable Integer toNodeNumber(@Nullable NodeId id) {
         return id == null ? null : id.number();
     }
 }

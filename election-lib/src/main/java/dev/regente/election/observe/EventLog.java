@@ -6,19 +6,20 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /**
- * Writes every event as one line of JSON ({@link EventJson}) to a file, flushed line by line. A full file is renamed to {@code
- * FILE.1}, that one to {@code FILE.2}, and so on up to {@code FILE.keep}; the oldest is deleted.
+ * Writes every event as one line of JSON ({@link EventJson}) to a file, flushed line by line. A full file is renamed to
+ * {@code FILE.1}, the previous {@code FILE.1} to {@code FILE.2}, and so on up to {@code FILE.keep}; the oldest is
+ * deleted.
  *
  * <pre>{@code
  * EventLog log = EventLog.open(Path.of("logs/election.jsonl"), 1, 10_000_000, 4);
  * Election election = Election.builder("orders")....listener(log).build().start();
  * }</pre>
  *
- * <p>Called on the listener thread, where a slow disk delays later callbacks but never the election. A failed write is logged once,
- * and events are dropped until a write succeeds: a full disk must not stop an election.
+ * <p>Called on the listener thread, where a slow disk delays later callbacks but never the election. A failed write is
+ * logged once, and events are dropped until a write succeeds: a full disk must not stop an election.
  */
 public final class EventLog implements Consumer<ElectionEvent>, AutoCloseable {
-    /** The smallest permitted file size: some lines must fit. */
+    /** The smallest permitted file size, which leaves room for several lines. */
     public static final long LEAST_BYTES = 4096;
 
     private final RollingFile file;
@@ -33,7 +34,7 @@ public final class EventLog implements Consumer<ElectionEvent>, AutoCloseable {
     /**
      * Opens a log, and appends to an existing file.
      *
-     * @param file its directory is created if it does not exist
+     * @param file the file to write; its directory is created if it does not exist
      * @param self the number of the node
      * @param mostBytes the maximum size of each file, at least {@link #LEAST_BYTES}
      * @param keep the number of older files to keep, 0 to 1000

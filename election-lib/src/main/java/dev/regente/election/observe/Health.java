@@ -16,7 +16,10 @@ public final class Health {
 
     private Health() {}
 
-    /** Returns why this node does not take part, in which case its process should be restarted; empty if it does. */
+    /**
+     * Returns why this node does not take part in the election, in which case its process should be restarted; empty if
+     * it does.
+     */
     public static Optional<String> whyNotLive(Election election) {
         return whyNotLive(election.explain());
     }
@@ -25,7 +28,10 @@ public final class Health {
         return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toSentence()) : Optional.empty();
     }
 
-    /** Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty if it is ready. */
+    /**
+     * Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty
+     * if it is ready.
+     */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();
         boolean knowsLeader = election.leadership().leader().isPresent();

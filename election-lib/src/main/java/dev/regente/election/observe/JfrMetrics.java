@@ -12,11 +12,11 @@ import jdk.jfr.StackTrace;
 import jdk.jfr.Timespan;
 
 /**
- * Writes metrics as events of the JDK's flight recorder, in the category Regente. Costs almost nothing without a recording. Needs
- * the module {@code jdk.jfr}, which most JDKs have.
+ * Writes metrics as events of the JDK's flight recorder, in the category Regente. Costs almost nothing without a
+ * recording. Needs the module {@code jdk.jfr}, which most JDKs have.
  *
- * <p>{@code Election.builder("orders")....metrics(new JfrMetrics(1))}, then {@code java -XX:StartFlightRecording ...}, then {@code
- * jfr print --categories Regente recording.jfr}.
+ * <p>{@code Election.builder("orders")....metrics(new JfrMetrics(1))}, then {@code java -XX:StartFlightRecording ...},
+ * then {@code jfr print --categories Regente recording.jfr}.
  */
 @SuppressWarnings("UnusedVariable") // the flight recorder reads the fields of its events
 public final class JfrMetrics implements ElectionMetrics {
@@ -25,12 +25,12 @@ public final class JfrMetrics implements ElectionMetrics {
     /**
      * Creates the metrics of one node of a process.
      *
-     * @param node its number, which is in each event
+     * @param node the number of the node, which is added to each event
      */
     public JfrMetrics(int node) {
         this.node = node;
-        // the first event of each kind takes tens of milliseconds, the very first up to a second on a busy machine: do
-        // this now, not on the loop
+        // Initialize the event classes now and not on the event loop. The first event of each kind takes tens of
+        // milliseconds, and the very first can take up to a second on a busy machine.
         for (Event each : List.of(
                 new ElectionBegan(),
                 new Elected(),
@@ -70,7 +70,7 @@ public final class JfrMetrics implements ElectionMetrics {
 
     @Name("dev.regente.Revoked")
     @Label("Revoked")
-    @Description("This node leads no more")
+    @Description("This node is no longer the leader")
     static final class Revoked extends NodeEvent {
         @Label("Reason")
         String reason;
@@ -82,10 +82,10 @@ public final class JfrMetrics implements ElectionMetrics {
 
     @Name("dev.regente.LeadExtended")
     @Label("Lead Extended")
-    @Description("A majority acknowledged a round of this leader")
+    @Description("A majority acknowledged a heartbeat of this leader, which extended its lease")
     static final class LeadExtended extends NodeEvent {
         @Label("Slack")
-        @Description("What was left of the lease at that moment")
+        @Description("The time that was left of the lease when it was extended")
         @Timespan(Timespan.NANOSECONDS)
         long slack;
     }
@@ -131,7 +131,7 @@ public final class JfrMetrics implements ElectionMetrics {
 
     @Name("dev.regente.CallbackFailed")
     @Label("Callback Failed")
-    @Description("A callback of the application threw something")
+    @Description("A callback of the application threw an exception")
     static final class CallbackFailed extends NodeEvent {
         @Label("Callback")
         String callback;

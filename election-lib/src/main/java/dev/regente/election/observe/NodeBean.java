@@ -22,20 +22,20 @@ record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
 
     @Override
     public String[] getElections() {
-        return names(election -> true);
+        return findElectionNames(election -> true);
     }
 
     @Override
     public String[] getLeading() {
-        return names(Election::isLeader);
+        return findElectionNames(Election::isLeader);
     }
 
     @Override
     public String[] getWithoutLeader() {
-        return names(election -> election.leadership().leader().isEmpty());
+        return findElectionNames(election -> election.leadership().leader().isEmpty());
     }
 
-    private String[] names(Predicate<Election> which) {
+    private String[] findElectionNames(Predicate<Election> which) {
         return node.elections().stream().filter(which).map(Election::name).toArray(String[]::new);
     }
 
@@ -54,7 +54,10 @@ record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
 
     @Override
     public long token(String election) {
-        return node.find(election).flatMap(Election::lead).map(Status::token).orElse(0L);
+        return node.find(election)
+                .flatMap(Election::lead)
+                .map(Status::tokenOrZero)
+                .orElse(0L);
     }
 
     @Override

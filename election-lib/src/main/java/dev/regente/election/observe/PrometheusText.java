@@ -16,13 +16,13 @@ final class PrometheusText {
             if (!name.matches("[a-zA-Z_][a-zA-Z0-9_]*")) {
                 throw new IllegalArgumentException("'" + name + "' is not the name of a label: letters, digits and _");
             }
-            all.append(label(name, value));
+            all.append(formatLabel(name, value));
         });
         this.labels = all.toString();
     }
 
     /** Formats one label and a comma; {@link #writeLine} removes the last comma. */
-    private static String label(String name, String value) {
+    private static String formatLabel(String name, String value) {
         return name + "=\"" + value.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n") + "\",";
     }
 
@@ -37,52 +37,59 @@ final class PrometheusText {
             out.append('{').append(itsLabels, 0, itsLabels.length() - 1).append('}');
         }
         out.append(' ')
-                .append(value instanceof Double exact ? number(exact) : value)
+                .append(value instanceof Double exact ? formatNumber(exact) : value)
                 .append('\n');
     }
 
-    private static String number(double value) {
+    private static String formatNumber(double value) {
         return String.format(Locale.ROOT, "%.9f", value).replaceAll("\\.?0+$", "");
     }
 
-    void counter(String name, String help, long value) {
+    void writeCounter(String name, String help, long value) {
         writeHeader(name, help, "counter");
         writeLine(name, labels, value);
     }
 
-    void counters(String name, String help, String label, Map<String, Long> values) {
+    void writeCounters(String name, String help, String label, Map<String, Long> values) {
         writeHeader(name, help, "counter");
-        values.forEach((key, value) -> writeLine(name, labels + label(label, key), value));
+        values.forEach((key, value) -> writeLine(name, labels + formatLabel(label, key), value));
     }
 
     /** Writes one value for each election, without a label for an election that has no name. */
-    void gauge(String name, String help, Map<String, ? extends Number> values) {
-        gauge(name, help, "election", values);
+    void writeGauge(String name, String help, Map<String, ? extends Number> values) {
+        writeGauge(name, help, "election", values);
     }
 
     /** Writes one value for each value of a label, and no label for an empty one. */
-    void gauge(String name, String help, String label, Map<String, ? extends Number> values) {
+    void writeGauge(String name, String help, String label, Map<String, ? extends Number> values) {
         writeHeader(name, help, "gauge");
-        values.forEach((key, value) -> writeLine(name, key.isEmpty() ? labels : labels + label(label, key), value));
+        values.forEach(
+                (key, value) -> writeLine(name, key.isEmpty() ? labels : labels + formatLabel(label, key), value));
     }
 
-    void histogram(String name, String help, Histogram histogram) {
+    void writeHistogram(String name, String help, Histogram histogram) {
         writeHeader(name, help, "histogram");
         writeBuckets(name, labels, histogram);
     }
 
-    void histograms(String name, String help, String label, Map<String, Histogram> all) {
+    void writeHistograms(String name, String help, String label, Map<String, Histogram> all) {
         writeHeader(name, help, "histogram");
-        all.forEach((key, histogram) -> writeBuckets(name, labels + label(label, key), histogram));
+        all.forEach((key, histogram) -> writeBuckets(name, labels + formatLabel(label, key), histogram));
     }
 
-    /** Writes the last bucket as the total count, so that they agree even while other threads record. */
+    /**
+     * Writes the lines of a histogram. The total count is taken from the last cumulative bucket, so that the two agree
+     * even while other threads record.
+     */
     private void writeBuckets(String name, String itsLabels, Histogram histogram) {
         double[] bounds = histogram.boundsSeconds;
         long all = 0;
         for (int i = 0; i <= bounds.length; i++) {
             all += histogram.count(i);
-            writeLine(name + "_bucket", itsLabels + label("le", i < bounds.length ? number(bounds[i]) : "+Inf"), all);
+            writeLine(
+                    name + "_bucket",
+                    itsLabels + formatLabel("le", i < bounds.length ? formatNumber(bounds[i]) : "+Inf"),
+                    all);
         }
         writeLine(name + "_sum", itsLabels, histogram.sumSeconds());
         writeLine(name + "_count", itsLabels, all);

@@ -3,9 +3,9 @@ package dev.regente.election.observe;
 import dev.regente.election.loop.Log;
 
 /**
- * A logger for code that must not wait for a blocked appender, such as {@code onRevoked}. On a thread of a node, a line is formatted at
- * the call and passes through the library's bounded queue, which counts the lines that it drops; other threads log directly. Names and
- * arguments are those of SLF4J. Thread-safe.
+ * A logger for code that must not wait for a blocked appender, such as {@code onRevoked}. On a thread of a node, a line
+ * is formatted at the call and passes through the library's bounded queue, which counts the lines that it drops; other
+ * threads log directly. Names and arguments are those of SLF4J. Thread-safe.
  */
 public final class QueuedLog {
     private final Log log;
@@ -19,7 +19,7 @@ public final class QueuedLog {
         return new QueuedLog(Log.of(type));
     }
 
-    /** Returns the same log, which queues the lines of all threads. */
+    /** Returns a variant of this log that queues the lines of all threads, and not only those of a node's threads. */
     public QueuedLog onAllThreads() {
         return new QueuedLog(log.queued());
     }

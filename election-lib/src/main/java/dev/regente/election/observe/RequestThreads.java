@@ -26,18 +26,21 @@ final class RequestThreads implements Executor {
         this.name = name;
     }
 
-    /** Blocks the accepting thread while there is no room, for at most the grace time. */
+    /**
+     * Starts a thread for the request. If all threads are busy, first blocks the caller for at most {@link
+     * #GRACE_NANOS}.
+     */
     @Override
     public synchronized void execute(Runnable request) {
         while (running.size() >= LIMIT) {
-            makeRoom();
+            waitOrInterruptOldest();
         }
         Thread thread = Waits.daemon(name, () -> run(request));
         thread.start();
         running.put(thread, NanoClock.nanos());
     }
 
-    private void makeRoom() {
+    private void waitOrInterruptOldest() {
         Thread oldest = running.keySet().iterator().next();
         long remaining = running.get(oldest) + GRACE_NANOS - NanoClock.nanos();
         if (remaining <= 0) {

@@ -14,8 +14,9 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text file with a maximum size. A full file is renamed to {@code FILE.1}, that one to {@code FILE.2}, and so on; the oldest is
- * deleted. A failed write is logged once, and lines are dropped until a write succeeds. Not thread-safe.
+ * A text file with a maximum size. A full file is renamed to {@code FILE.1}, the previous {@code FILE.1} to {@code
+ * FILE.2}, and so on; the oldest is deleted. A failed write is logged once, and lines are dropped until a write
+ * succeeds. Not thread-safe.
  */
 final class RollingFile {
     private static final Log LOG = Log.of(RollingFile.class);
@@ -45,7 +46,7 @@ final class RollingFile {
     static RollingFile open(Path file, String what, long leastBytes, long mostBytes, int keep) throws IOException {
         if (mostBytes < leastBytes) {
             throw new IllegalArgumentException(
-                    what + " of " + mostBytes + " bytes is too small: at least " + leastBytes);
+                    what + " of " + mostBytes + " bytes is too small: at least " + leastBytes + " bytes are needed");
         }
         if (keep < 0 || keep > MAX_KEPT) {
             throw new IllegalArgumentException(what + " keeps 0 to " + MAX_KEPT + " older files, not " + keep);
@@ -63,10 +64,10 @@ final class RollingFile {
                 file, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         bytes = Files.size(file);
         if (partialLine) {
-            // ends a line that a killed process or a full disk left incomplete
+            // End the line that a killed process or a full disk left incomplete.
             append("");
             if (header != null) {
-                // shows readers that the line before is incomplete, not damaged
+                // Repeat the header, which tells readers that the previous line is incomplete and not corrupt.
                 append(header);
             }
         }
@@ -75,10 +76,10 @@ final class RollingFile {
     private void append(String line) throws IOException {
         out.write(line);
         out.write('\n');
-        bytes += size(line);
+        bytes += countBytes(line);
     }
 
-    private static long size(String line) {
+    private static long countBytes(String line) {
         return line.getBytes(StandardCharsets.UTF_8).length + 1L;
     }
 
@@ -102,7 +103,7 @@ final class RollingFile {
             if (out == null) {
                 openFile();
             }
-            if (bytes > 0 && bytes + size(line) > mostBytes) {
+            if (bytes > 0 && bytes + countBytes(line) > mostBytes) {
                 rotate();
                 if (header != null && !header.equals(line)) {
                     append(header);
@@ -131,7 +132,7 @@ final class RollingFile {
                 Files.move(from, olderFile(i), StandardCopyOption.REPLACE_EXISTING);
             }
         }
-        // if no older files are kept, the file itself is deleted
+        // If no older files are kept, the file itself is deleted.
         Files.deleteIfExists(file);
         openFile();
     }

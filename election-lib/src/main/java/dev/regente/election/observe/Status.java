@@ -18,12 +18,12 @@ final class Status {
 
     private Status() {}
 
-    /** Returns the token of a leadership; 0 at the level without tokens. */
-    static long token(Lead lead) {
+    /** Returns the fencing token of a leadership, or 0 if the safety level has no tokens. */
+    static long tokenOrZero(Lead lead) {
         return lead.hasToken() ? lead.token() : 0;
     }
 
-    static String leaderJson(Election election) {
+    static String formatLeaderJson(Election election) {
         Leadership known = election.leadership();
         return startObject(election)
                 .with("node", election.config().self().number())
@@ -42,7 +42,7 @@ final class Status {
         return election.name().isEmpty() ? line : line.with("election", election.name());
     }
 
-    static String explainJson(Election election) {
+    static String formatExplainJson(Election election) {
         Explanation state = election.explain();
         JsonLine details = new JsonLine();
         state.details().forEach(detail -> details.withWholeText(detail.name(), detail.value()));
@@ -55,27 +55,28 @@ final class Status {
     }
 
     static void writeGauges(List<Election> all, PrometheusText text) {
-        // read only once, so that the page is consistent
+        // Read each leadership only once, so that the page is consistent.
         Map<Election, Leadership> known = new HashMap<>();
         all.forEach(election -> known.put(election, election.leadership()));
-        Map<String, Integer> leaders =
-                byElection(all, it -> known.get(it).leader().map(NodeId::number).orElse(0));
-        text.gauge(
+        Map<String, Integer> leaders = mapByElection(
+                all, it -> known.get(it).leader().map(NodeId::number).orElse(0));
+        text.writeGauge(
                 "regente_is_leader",
                 "1 if this node leads.",
-                byElection(all, it -> known.get(it).self() ? 1 : 0));
-        text.gauge("regente_leader_node", "The number of the known leader, 0 if none.", leaders);
-        text.gauge("regente_leader", "Deprecated: use regente_leader_node.", leaders);
-        text.gauge("regente_term", "The term of the known leader, 0 if none.", byElection(all, it -> known.get(it)
-                .term()));
-        text.gauge(
+                mapByElection(all, it -> known.get(it).self() ? 1 : 0));
+        text.writeGauge("regente_leader_node", "The number of the known leader, 0 if none.", leaders);
+        text.writeGauge("regente_leader", "Deprecated: use regente_leader_node.", leaders);
+        text.writeGauge(
+                "regente_term", "The term of the known leader, 0 if none.", mapByElection(all, it -> known.get(it)
+                        .term()));
+        text.writeGauge(
                 "regente_mute",
                 "1 if this voter is non-voting, because its disk is new, an old copy, hung or deleted.",
-                byElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
-        text.gauge(
+                mapByElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
+        text.writeGauge(
                 "regente_lead_remaining_seconds",
                 "Time until the leadership of this node ends, unless its lease is renewed.",
-                byElection(all, it -> it.lead()
+                mapByElection(all, it -> it.lead()
                         .map(lead -> lead.remaining().toMillis() / MILLIS)
                         .orElse(0.0)));
         all.stream().findFirst().ifPresent(any -> {
@@ -84,9 +85,9 @@ final class Status {
         });
     }
 
-    /** Writes no value for a node without a certificate. */
+    /** Writes the expiry time of the node's certificate. The gauge has no value if the node has no certificate. */
     private static void writeCertificateGauge(Election election, PrometheusText text) {
-        text.gauge(
+        text.writeGauge(
                 "regente_node_certificate_expiry_seconds",
                 "When the first certificate in the chain of this node expires, in seconds since 1970. Only with TLS.",
                 election.control()
@@ -95,18 +96,19 @@ final class Status {
                         .orElse(Map.of()));
     }
 
-    /** Writes the clocks that this node knows. All elections of a node have the same ones. */
+    /** Writes the clock offsets that this node has measured, which are the same for all of its elections. */
     private static void writeClockGauge(Election election, PrometheusText text) {
         Map<String, Double> offsets = new TreeMap<>();
         election.clocks().offsets().forEach((node, offset) -> offsets.put(node.toString(), offset.toMillis() / MILLIS));
-        text.gauge(
+        text.writeGauge(
                 "regente_clock_offset_seconds",
-                "How far the wall clock of a node is ahead of the cluster's time, or of this node's if that is unknown.",
+                "How far the wall clock of a node is ahead of the cluster's time, or of this node's if "
+                        + "that is unknown.",
                 "clock",
                 offsets);
     }
 
-    private static <N extends Number> Map<String, N> byElection(List<Election> all, Function<Election, N> value) {
+    private static <N extends Number> Map<String, N> mapByElection(List<Election> all, Function<Election, N> value) {
         Map<String, N> values = new TreeMap<>();
         all.forEach(election -> values.put(election.name(), value.apply(election)));
         return values;

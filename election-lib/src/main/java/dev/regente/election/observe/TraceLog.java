@@ -9,20 +9,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Writes the trace of an election to a file, on its own thread, so that a slow disk never delays the election. A full file is
- * renamed to {@code FILE.1}, that one to {@code FILE.2}, and so on; the oldest is deleted. Each file begins with the header line of
- * the trace, so it can be read alone.
+ * Writes the trace of an election to a file, on its own thread, so that a slow disk never delays the election. A full
+ * file is renamed to {@code FILE.1}, the previous {@code FILE.1} to {@code FILE.2}, and so on; the oldest is deleted.
+ * Each file begins with the header line of the trace, so it can be read alone.
  *
  * <pre>{@code
  * TraceLog trace = TraceLog.open(Path.of("trace-1.jsonl"), 20_000_000, 2);
  * Election election = Election.builder("orders")....trace(trace).build().start();
  * }</pre>
  *
- * <p>Lines are flushed when no more are queued: a kill of the process loses the last moments and may cut the last line. If the disk
- * is too slow, lines are dropped, and a line {@code {"lost":N}} gives their number. A failed write is logged once.
+ * <p>Lines are flushed when no more are queued: a kill of the process loses the last moments and may cut the last line.
+ * If the disk is too slow, lines are dropped, and a line {@code {"lost":N}} gives their number. A failed write is
+ * logged once.
  */
 public final class TraceLog implements Consumer<String>, AutoCloseable {
-    /** The smallest permitted file size: some lines must fit. */
+    /** The smallest permitted file size, which leaves room for several lines. */
     public static final long LEAST_BYTES = 65_536;
 
     private static final int MAX_QUEUED = 8192;
@@ -43,7 +44,7 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
     /**
      * Opens a trace, and appends to an existing file.
      *
-     * @param file its directory is created if it does not exist
+     * @param file the file to write; its directory is created if it does not exist
      * @param mostBytes the maximum size of each file, at least {@link #LEAST_BYTES}
      * @param keep the number of older files to keep, 0 to 1000
      * @throws IOException if the file cannot be written
@@ -60,7 +61,7 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
             if (closed) {
                 return;
             }
-            if (lost > 0 && queue.offer(lostLine())) {
+            if (lost > 0 && queue.offer(formatLostLine())) {
                 lost = 0;
             }
             if (lost > 0 || !queue.offer(line)) {
@@ -69,7 +70,7 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
         }
     }
 
-    private String lostLine() {
+    private String formatLostLine() {
         return "{\"lost\":" + lost + "}";
     }
 
@@ -81,16 +82,16 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
             }
             file.write(line, queue.isEmpty());
         } else if (closed) {
-            writeEnd();
+            reportLossAndClose();
             return false;
         }
         return true;
     }
 
-    private void writeEnd() {
+    private void reportLossAndClose() {
         synchronized (queue) {
             if (lost > 0) {
-                file.write(lostLine(), true);
+                file.write(formatLostLine(), true);
                 lost = 0;
             }
         }

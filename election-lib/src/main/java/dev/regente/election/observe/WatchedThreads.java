@@ -18,7 +18,8 @@ final class WatchedThreads extends ThreadGroup {
         super("regente-" + node + "-http");
         this.node = node;
         if (Runtime.version().feature() < 19) {
-            // these JDKs keep a group, and with it this class loader, unless it is a daemon whose last thread has ended
+            // Before version 19 the JDK keeps a thread group, and thus this class loader, forever. Only a daemon group
+            // is destroyed when its last thread ends.
             setDaemon(true);
         }
     }

@@ -14,8 +14,8 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 /**
  * The common part of the algorithms of level {@code classic}: a node leads as soon as it considers itself the leader.
  *
- * <p>They are unsafe on purpose, as in courses and papers. There is no term, no majority and no token: a partition, a lost
- * message or a pause gives two leaders, or none for ever. Notices carry the token 0, which no guard accepts.
+ * <p>They are unsafe on purpose, as in courses and papers. There is no term, no majority and no token: a partition, a
+ * lost message or a pause gives two leaders, or none for ever. Notices carry the token 0, which no guard accepts.
  */
 public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The timer that runs out when the leader is silent. */
@@ -40,24 +40,24 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         this.self = self;
     }
 
-    /** The leader that this node knows, itself included, or null. */
+    /** Returns the leader that this node knows, itself included, or null. */
     public final NodeId leader() {
         return leader;
     }
 
-    /** Whether this node considers itself the leader. Another node may do so at the same time. */
+    /** Returns whether this node considers itself the leader. Another node may do so at the same time. */
     public final boolean isLeader() {
         return self.equals(leader);
     }
 
     // ------------------------------------------------------------------ for the algorithms
 
-    /** Sets the identity of this node's disk. */
+    /** Sets the identity of this node's data directory. */
     protected final void setIdentity(long diskIdentity) {
         identity = diskIdentity;
     }
 
-    /** The host of the running event. */
+    /** Returns the host of the running event. */
     protected final Host<ElectionMessage> host() {
         return host;
     }
@@ -72,7 +72,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         send(peer, new ElectionMessage.Heartbeat(0, host.now(), true, null));
     }
 
-    /** See {@link Explanation#of(String, Object...)}. */
+    /** Publishes an explanation with the given key and details; see {@link Explanation#of(String, Object...)}. */
     protected final void explain(String key, Object... details) {
         host.explain(Explanation.of(key, details));
     }
@@ -148,15 +148,15 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
 
     @Override
     public final Value save() {
-        return StateFields.save(name, this::allFields);
+        return StateFields.save(name, this::saveOrRestoreAll);
     }
 
     @Override
     public final void restore(Value state) {
-        StateFields.restore(state, this::allFields);
+        StateFields.restore(state, this::saveOrRestoreAll);
     }
 
-    private void allFields(StateFields state) {
+    private void saveOrRestoreAll(StateFields state) {
         identity = state.number("identity", identity);
         leader = state.node("leader", leader);
         closed = state.flag("closed", closed);

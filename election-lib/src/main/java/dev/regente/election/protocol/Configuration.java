@@ -16,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  * The members of a cluster, as set by a leader's membership change (rule R14). Before the first change there is no
  * configuration, and the members come from the settings.
  *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ *
  * @param term the term of the leader that set this configuration
- * @param version grows by one with each change
- * @param members in the order of a ring
+ * @param version a number that grows by one with each change
+ * @param members the members, in the order of the ring
  * @param history the earlier versions and the removed members
  */
 public record Configuration(long term, long version, List<Member> members, History history) {
@@ -35,7 +37,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
             throw new IllegalArgumentException("a configuration needs a version of 0 or more and at most "
                     + MOST_MEMBERS + " members, but has version " + version + " and " + members.size() + " members");
         }
-        roster(members); // refuses a repeated id too
+        roster(members); // Creating the roster also rejects a repeated id.
     }
 
     /** Creates a configuration of which no history is known. */
@@ -47,7 +49,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
      * One node of the cluster.
      *
      * @param address where it listens for the others
-     * @param identity the identity of the disk that may vote at once, without the checks for a new disk (rule R13); or 0
+     * @param identity the identity of the data directory with which the node may vote at once, without the checks for a
+     *     new directory (rule R13); or 0
      */
     public record Member(NodeId id, Role role, int priority, String address, long identity) {
         /** Refuses an address that is too long. */
@@ -58,7 +61,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
             }
         }
 
-        /** Whether this node has a vote. */
+        /** Returns whether this node has a vote. */
         public boolean votes() {
             return role != Role.OBSERVER;
         }
@@ -66,7 +69,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
 
     /** Identifies a configuration. Ids are ordered by term, then by version. */
     public record Id(long term, long version) implements Comparable<Id> {
-        /** The configuration of the settings. */
+        /** The id of the initial configuration, which comes from the settings. */
         public static final Id FIRST = new Id(0, 0);
 
         /**
@@ -88,7 +91,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
     }
 
     /** Returns these members in the term of a new leader. */
-    public Configuration inTerm(long newTerm) {
+    public Configuration withTerm(long newTerm) {
         return new Configuration(newTerm, version, members, history);
     }
 
@@ -100,35 +103,39 @@ public record Configuration(long term, long version, List<Member> members, Histo
     /**
      * Returns the next version.
      *
-     * @param earlier numbers that were members at some time, and may be missing in the history
+     * @param earlier the ids of nodes that were members at some time, and may be missing from the history
      */
     public Configuration next(long leadTerm, List<Member> changed, Collection<NodeId> earlier) {
         List<NodeId> known = new ArrayList<>(earlier);
         known.addAll(ids(members));
-        return new Configuration(leadTerm, version + 1, changed, history.then(ownStep(), known, ids(changed)));
+        return new Configuration(
+                leadTerm, version + 1, changed, history.append(createHistoryStep(), known, ids(changed)));
     }
 
     private static List<NodeId> ids(List<Member> members) {
         return members.stream().map(Member::id).toList();
     }
 
-    /** The member with this id; empty if there is none. */
+    /** Returns the member with this id; empty if there is none. */
     public Optional<Member> member(NodeId id) {
         return members.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
     /** Returns the history step for this version or an earlier one, or null if it is not known. */
-    History.@Nullable Step step(long ofVersion) {
+    History.@Nullable Step findHistoryStep(long ofVersion) {
         long back = version - ofVersion;
         List<History.Step> steps = history.steps();
         if (back == 0) {
-            return ownStep();
+            return createHistoryStep();
         }
         return back < 0 || back > steps.size() ? null : steps.get(steps.size() - (int) back);
     }
 
-    /** The digest is stored and sent, so its formula must not change. */
-    private History.Step ownStep() {
+    /**
+     * Creates the history entry for this version. Its digest is stored and sent to peers, so the formula must not
+     * change.
+     */
+    private History.Step createHistoryStep() {
         StringBuilder text = new StringBuilder();
         for (Member each : members) {
             text.append(each.id().number() + " " + each.role().name() + " " + each.address() + " " + each.identity());
@@ -155,15 +162,18 @@ public record Configuration(long term, long version, List<Member> members, Histo
                 .toList());
     }
 
-    /** The ids of the nodes that vote. */
+    /** Returns the ids of the nodes that vote. */
     public Set<NodeId> voters() {
         Set<NodeId> voters = new TreeSet<>();
         members.stream().filter(Member::votes).forEach(each -> voters.add(each.id()));
         return voters;
     }
 
-    /** Whether each majority of one set of voters shares a voter with each of the other: at most one voter differs. */
-    public static boolean overlap(Set<NodeId> some, Set<NodeId> others) {
+    /**
+     * Returns whether each majority of one set of voters shares a voter with each of the other: at most one voter
+     * differs.
+     */
+    public static boolean majoritiesOverlap(Set<NodeId> some, Set<NodeId> others) {
         long alone = some.stream().filter(each -> !others.contains(each)).count();
         return alone + others.stream().filter(each -> !some.contains(each)).count() <= 1;
     }
@@ -198,7 +208,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
         return new Configuration(rec.num("term"), rec.num("version"), members, history);
     }
 
-    /** Omits the history, which would make the lines of a trace too long. */
+    /** Returns a text without the history, which would make the lines of a trace too long. */
     @Override
     public String toString() {
         return "Configuration[term=" + term + ", version=" + version + ", members=" + members + "]";

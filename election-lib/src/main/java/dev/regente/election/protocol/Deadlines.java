@@ -11,11 +11,16 @@ import java.util.TreeSet;
  *
  * <p>The deadlines are short at first, so that a lost message costs little time. They become long when an answer or a
  * write completes after its deadline, or when campaigns keep overtaking each other. The long deadlines allow for the
- * slowest links and disks under which an election is guaranteed to finish (L1), and apply until a leadership has been
- * stable.
+ * slowest links and disks under which an election is guaranteed to finish (guarantee L1 in {@code
+ * docs/concepts/guarantees.md}), and apply until a leadership has been stable.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class Deadlines {
-    /** The field of the kernel's state that holds this part. It is saved unless it is empty, and fingerprints leave it out. */
+    /**
+     * The field of the kernel's state that holds this part. It is saved unless it is empty, and fingerprints leave it
+     * out.
+     */
     public static final String FIELD = "missedDeadlines";
 
     private static final int MAX_OVERTAKEN = 3;
@@ -27,51 +32,53 @@ public final class Deadlines {
     private long missedRound;
     /** The newest term whose campaign missed its deadline; 0 if none did. */
     private long missedTerm;
-    /** The newest hop of a lap that each voter did not acknowledge in time. */
+    /** The number of the newest ring message that each voter did not acknowledge in time. */
     private final TreeMap<NodeId, Long> missedHops = new TreeMap<>();
-    /** How often rivals have overtaken this node, and the term of the last one. */
+    /** How often other candidates have overtaken this node's campaign with a higher term. */
     private int overtaken;
 
     private long overtakenBy;
-    /** The voters whose last answer to a pre-vote was no. Their next yes may be a second answer, which proves no delay. */
+    /**
+     * The voters whose last answer to a pre-vote was no. Their next yes may be a second answer, which proves no delay.
+     */
     private final TreeSet<NodeId> saidNo = new TreeSet<>();
 
     Deadlines(long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** Whether the long deadlines apply. */
+    /** Returns whether the long deadlines apply. */
     public boolean isSlow() {
         return isSlow;
     }
 
-    /** How long to wait for an answer that needs one round trip. */
+    /** Returns how long to wait for an answer that needs one round trip. */
     public long answerNanos() {
         return isSlow ? timeoutNanos : timeoutNanos / 2;
     }
 
-    /** How long a campaign may take: a write here, a round trip, and a write at the voters. */
+    /** Returns how long a campaign may take: a disk write on this node, a round trip, and a write at the voters. */
     public long campaignNanos() {
         return isSlow ? 3 * timeoutNanos : timeoutNanos;
     }
 
-    /** How long other nodes should wait for a nominee, after the barriers have ended. */
+    /** Returns how long other nodes should wait for a nominee, after the previous leader's lease has expired. */
     public long nomineeNanos() {
         return campaignNanos() + timeoutNanos;
     }
 
     /** Records that this round of pre-votes timed out. */
-    void missedRound(long round) {
+    void recordMissedRound(long round) {
         missedRound = round;
     }
 
     /** Records that the campaign for this term timed out; 0 if it had no term yet. */
-    public void missedTerm(long term) {
+    public void recordMissedTerm(long term) {
         missedTerm = Math.max(missedTerm, term);
     }
 
     /** Records a voter's answer to a pre-vote. A late answer switches to the long deadlines. */
-    public void answered(NodeId voter, PreCheckAnswer answer) {
+    public void recordPreVoteAnswer(NodeId voter, PreCheckAnswer answer) {
         boolean mayBeSecond = answer.yes() && saidNo.remove(voter);
         if (!answer.yes()) {
             saidNo.add(voter);
@@ -83,17 +90,17 @@ public final class Deadlines {
      * Records a voter's answer in this term, or that this node's own vote is durable. If that is late, the long
      * deadlines apply.
      */
-    public void voted(long term) {
+    public void recordVoteAnswer(long term) {
         isSlow |= term <= missedTerm;
     }
 
     /** Records that a voter did not acknowledge a ring message in time. */
-    public void missedHop(NodeId voter, long hop) {
+    public void recordMissedHop(NodeId voter, long hop) {
         missedHops.put(voter, hop);
     }
 
     /** Records the acknowledgement of a ring message. A late one switches to the long deadlines. */
-    public void acknowledged(NodeId voter, long hop) {
+    public void recordHopAck(NodeId voter, long hop) {
         isSlow |= hop == missedHops.getOrDefault(voter, 0L);
     }
 
@@ -101,7 +108,7 @@ public final class Deadlines {
      * Records that a rival's campaign has overtaken this node's. With steady latencies, two nodes could otherwise
      * overtake each other for ever.
      */
-    public void overtaken(long term) {
+    public void recordOvertaken(long term) {
         overtaken += term > overtakenBy ? 1 : 0;
         overtakenBy = Math.max(overtakenBy, term);
         isSlow |= overtaken >= MAX_OVERTAKEN;
@@ -118,6 +125,7 @@ public final class Deadlines {
         saidNo.clear();
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         boolean hasMissed = missedRound > 0 || missedTerm > 0 || !missedHops.isEmpty();
         if (state.optional(FIELD, hasMissed || overtaken > 0 || !saidNo.isEmpty())) {

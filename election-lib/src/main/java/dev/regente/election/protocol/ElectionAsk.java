@@ -5,18 +5,25 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import java.util.List;
 
-/** A request of the application, or of an attached kernel, to the election on its own node. */
+/**
+ * A request of the application, or of an attached kernel, to the election on its own node.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ */
 public sealed interface ElectionAsk extends Ask {
 
     /**
-     * Transfers the leadership. Answered by {@link ElectionNotice.HandOffEnded}. Also the consent to {@link
-     * ElectionNotice.HandOffWanted}.
+     * Transfers the leadership. Answered by {@link ElectionNotice.HandOffEnded}. It also serves as the application's
+     * consent to {@link ElectionNotice.HandOffWanted}.
      *
      * @param target the next leader, or null for the best follower
      */
     record HandOff(NodeId target) implements ElectionAsk {}
 
-    /** Transfers the leadership to the best follower on behalf of an operator. An application that wants to be asked is asked first. */
+    /**
+     * Transfers the leadership to the best follower on behalf of an operator. An application that wants to be asked is
+     * asked first.
+     */
     record OfferHandOff() implements ElectionAsk {}
 
     /** Declines {@link ElectionNotice.HandOffWanted}. */
@@ -25,7 +32,10 @@ public sealed interface ElectionAsk extends Ask {
     /** Gives up the leadership, if this node has it, and does not campaign for this long. */
     record StepDown(long forNanos, String reason) implements ElectionAsk {}
 
-    /** Whether this node may be a candidate; it may at the start. A leader that becomes ineligible goes on leading. */
+    /**
+     * Sets whether this node may be a candidate. A node is eligible when it starts. A leader that becomes ineligible
+     * goes on leading.
+     */
     record Eligible(boolean eligible, String reason) implements ElectionAsk {}
 
     /** Keeps the next term above this one, because the application has durable terms of its own. */
@@ -37,14 +47,14 @@ public sealed interface ElectionAsk extends Ask {
     }
 
     /**
-     * Updates the priority of a peer, and whether it is a voter or a witness, as the peer reports them. Which nodes vote is
-     * configured, and does not change.
+     * Updates the priority of a peer, and whether it is a voter or a witness, as the peer reports them. Which nodes
+     * vote is configured, and does not change.
      */
     record Learn(Roster.Member peer) implements ElectionAsk {}
 
     /**
-     * Reports that the monotonic clock of this node stood still for about this long, as in a suspended machine: a leadership measured
-     * by it is over. Sent before any event that happened since.
+     * Reports that the monotonic clock of this node stood still for about {@code nanos}, as in a suspended machine, so
+     * that a lease that was measured with it may have expired. The host sends this before any later event.
      */
     record ClockGap(long nanos) implements ElectionAsk {}
 
@@ -52,11 +62,11 @@ public sealed interface ElectionAsk extends Ask {
     record Expired(long token) implements ElectionAsk {}
 
     /**
-     * Replaces the earlier disk of this node, which is lost for good, by this new one (rule R13). Answered by {@link
-     * ElectionNotice.ReplaceEnded} once every other voter has sent its record.
+     * Replaces this node's earlier data directory, which is lost for good, by the current one (rule R13). Answered by
+     * {@link ElectionNotice.ReplaceEnded} once every other voter has sent its record.
      *
-     * @param force whether the records of a majority are enough; this node may then contradict a vote of the old disk
-     *     that only the missing nodes know of
+     * @param force whether the records of a majority are enough; this node may then contradict a vote from the old
+     *     directory that only the missing nodes know of
      */
     record Replace(boolean force) implements ElectionAsk {}
 
@@ -64,11 +74,14 @@ public sealed interface ElectionAsk extends Ask {
      * Changes the members, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
      *
      * @param members all members after the change. The first change must list the current voters, with their addresses.
-     *     A new voter without a disk identity gets the one that the leader knows for it
+     *     A new voter whose data directory is not given gets the identity that the leader knows for it
      */
     record ChangeMembers(List<Configuration.Member> members) implements ElectionAsk {}
 
-    /** Sends the members to a peer that has just connected, so that it can compare them before anything else arrives (rule R15). */
+    /**
+     * Sends the members to a peer that has just connected, so that it can compare them before anything else arrives
+     * (rule R15).
+     */
     record TellMembers(NodeId peer) implements ElectionAsk {}
 
     /**
@@ -78,13 +91,16 @@ public sealed interface ElectionAsk extends Ask {
      */
     record Session(NodeId peer, long number) implements ElectionAsk {}
 
-    /** Reports that a peer is connected with another live process that has this node's id and a copy of its disk (rule R13). */
+    /**
+     * Reports that a peer is connected with another live process that has this node's id and a copy of its data
+     * directory (rule R13).
+     */
     record CloneIsRunning(NodeId toldBy) implements ElectionAsk {}
 
     /**
      * Reports that writes do not become durable, although none has failed. The node neither votes nor leads meanwhile.
      *
-     * @param reason in words for an operator; empty when the disk works again
+     * @param reason the problem in words for an operator, or an empty text when the disk works again
      */
     record DiskProblem(String reason) implements ElectionAsk {}
 

@@ -7,8 +7,14 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * One message of the election. The header identifies the sender's disk and its boot (how often it has started), so that
- * messages from before a restart, or from another disk under the same node id, are recognised (rule R13).
+ * One message of the election. The header identifies the sender's data directory (its <em>disk</em>) and its
+ * <em>boot</em> number (how often it has started), so that messages from before a restart, or from another disk under
+ * the same node id, are recognised (rule R13).
+ *
+ * <p>A <em>barrier</em> is the period after acknowledging a leader in
+ * which a voter supports no other node.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  *
  * @param identity the random number of the sender's data directory
  * @param boot how many times the sender had started; starts at 1
@@ -35,7 +41,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         return content instanceof Marked marked ? marked.body() : content;
     }
 
-    /** The configuration that the sender has stored (rule R14). */
+    /** Returns the configuration that the sender has stored (rule R14). */
     public Configuration.Id configuration() {
         return content instanceof Marked marked ? marked.configuration() : Configuration.Id.FIRST;
     }
@@ -50,9 +56,11 @@ public record ElectionMessage(long identity, int boot, Body content) {
                 identity, boot, content instanceof Marked ? new Marked(configuration(), plain) : plain);
     }
 
-    /** The content of a message. Answers repeat the {@code boot} of the request; answers to another boot are ignored. */
+    /**
+     * The content of a message. Answers repeat the {@code boot} of the request; answers to another boot are ignored.
+     */
     public sealed interface Body {
-        /** The name of this kind in traces and statistics: that of the textbooks, if there is one. */
+        /** Returns the name of this kind in traces and statistics: that of the textbooks, if there is one. */
         default String type() {
             return TYPES.get(getClass());
         }
@@ -60,7 +68,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
 
     /** The answer of a voter to a leader or a candidate. */
     public sealed interface VoterAnswer extends Body {
-        /** The boot of the node that asked. */
+        /** Returns the boot of the node that asked. */
         int toBoot();
     }
 
@@ -111,7 +119,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /**
      * Tells a node of the sender's configuration.
      *
-     * @param knownDisk the identity under which the sender knows the receiver; 0 if there is none, or the sender does not say
+     * @param knownDisk the identity under which the sender knows the receiver; 0 if there is none, or the sender does
+     *     not say
      */
     public record NewMembers(Configuration members, long knownDisk) implements Body {
         /** Returns this message without the fields that release 0.3 does not know. */
@@ -126,8 +135,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * Shows that a leader has given up this term for good, whether it was active or only won. Ends exactly the barriers for
-     * this leader and term (rule R8).
+     * States that a leader has given up this term for good, whether or not it had begun to lead. It ends exactly the
+     * barriers for this leader and term (rule R8).
      */
     public record Release(NodeId leader, long term) {}
 
@@ -144,8 +153,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
             implements Body {}
 
     /**
-     * From a leader to all nodes. Until a majority has acknowledged one, the sender has only won its term, and {@code active}
-     * is false. Traces then call it COORDINATOR, like the message with which the winner announces itself in Bully.
+     * The message that a leader sends regularly to all nodes. Until a majority has acknowledged one, the sender has
+     * only won its term, and {@code active} is false. Traces then call it COORDINATOR, like the message with which the
+     * winner announces itself in Bully.
      *
      * @param stampNanos the leader's clock at sending; the answer repeats it
      * @param release the release of the previous leader, or null
@@ -158,13 +168,17 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * From a voter to the leader: it supports the leader in this term, and its record of that is durable.
+     * A voter's acknowledgement of a heartbeat. The voter supports the leader in this term, and has stored that
+     * durably.
      *
      * @param mayLead whether the voter could take over the leadership
      */
     public record HeartbeatAck(int toBoot, long term, long stampNanos, boolean mayLead) implements VoterAnswer {}
 
-    /** From a voter to the leader: it has voted in a higher term (rule R12), or has a barrier for another node. */
+    /**
+     * A voter's refusal of a heartbeat, because it has voted in a higher term (rule R12), or has a barrier for another
+     * node.
+     */
     public record HeartbeatNack(int toBoot, long term, long promisedTerm, long barredNanos) implements VoterAnswer {}
 
     /** Asks whether the receiver would vote for the sender. Changes nothing at the receiver (rule R9). */
@@ -195,20 +209,20 @@ public record ElectionMessage(long identity, int boot, Body content) {
             implements VoterAnswer {}
 
     /**
-     * To the lease store: changes the row, if it is still the expected one, and reads it.
+     * Asks the lease store to change the election's row if it is still the expected one, and to return the row.
      *
      * @param next the new row; null to read only
      */
     public record ChangeRow(long request, RegisterRow expected, RegisterRow next) implements Body {}
 
-    /** From the lease store: the row after a request; null if it could not answer. */
+    /** The lease store's answer, with the row after the request. The row is null if the store has failed. */
     public record RowAnswer(long request, RegisterRow row) implements Body {}
 
     /** The heartbeat from the holder of the lease store's row to the other candidates. The answer repeats the stamp. */
     public record HoldsRow(RegisterRow row, long stampNanos) implements Body {}
 
     /**
-     * From the holder of the lease store's row to the other candidates: it does not lead any more.
+     * Tells the other candidates that the holder of the lease store's row has stopped leading.
      *
      * @param row the row that it writes now
      * @param target the candidate that is to take the row, or null for any
@@ -281,7 +295,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * @param eligible whether it may be a candidate now
      * @param yes whether it knows no leader
      * @param leader the leader because of which it says no, or null
-     * @param term its term
+     * @param term the term of that leader
      * @param barredNanos how long its barrier for another node still runs
      * @param proven the voters whose answers it has just received: their links work in both directions
      */
@@ -303,23 +317,23 @@ public record ElectionMessage(long identity, int boot, Body content) {
 
     /** Ring: a message that goes round the ring. Each node forwards it under a number of its own. */
     public sealed interface Lap extends Body {
-        /** The lap that this message belongs to. */
+        /** Returns the lap that this message belongs to. */
         LapId id();
 
-        /** The sender's number for this transmission, repeated by {@link HopAck}. */
+        /** Returns the sender's number for this transmission, repeated by {@link HopAck}. */
         long hop();
 
-        /** How many more hops this message may make. */
+        /** Returns how many more hops this message may make. */
         int hopsLeft();
 
-        /** How long this message is still valid; after that its initiator has given up the lap. */
+        /** Returns how long this message is still valid; after that its initiator has given up the lap. */
         long leftNanos();
 
         /** Returns this message for the next node, under this number and with one hop less. */
-        Lap forwarded(long nextHop);
+        Lap withNextHop(long nextHop);
 
         /** Returns this message with its remaining time reduced by {@code waitedNanos}. */
-        Lap older(long waitedNanos);
+        Lap withTimeReducedBy(long waitedNanos);
     }
 
     /** Ring: collects the state of each node, and returns to its initiator. */
@@ -330,12 +344,12 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
 
         @Override
-        public Nominate forwarded(long nextHop) {
+        public Nominate withNextHop(long nextHop) {
             return new Nominate(id, nextHop, hopsLeft - 1, leftNanos, entries);
         }
 
         @Override
-        public Nominate older(long waitedNanos) {
+        public Nominate withTimeReducedBy(long waitedNanos) {
             return new Nominate(id, hop, hopsLeft, leftNanos - waitedNanos, entries);
         }
 
@@ -358,12 +372,12 @@ public record ElectionMessage(long identity, int boot, Body content) {
             LapId id, long hop, int hopsLeft, long leftNanos, NodeId nominee, long aboveTerm, long withinNanos)
             implements Lap {
         @Override
-        public Nominated forwarded(long nextHop) {
+        public Nominated withNextHop(long nextHop) {
             return new Nominated(id, nextHop, hopsLeft - 1, leftNanos, nominee, aboveTerm, withinNanos);
         }
 
         @Override
-        public Nominated older(long waitedNanos) {
+        public Nominated withTimeReducedBy(long waitedNanos) {
             return new Nominated(id, hop, hopsLeft, leftNanos - waitedNanos, nominee, aboveTerm, withinNanos);
         }
     }
@@ -390,8 +404,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /**
      * Accepts a new disk: its identity is durable, and votes and acknowledgements of the old one do not count any more.
      *
-     * @param toIdentity the accepted disk. {@code toBoot} alone does not identify it: another new disk under the same id is in
-     *     its first boot too
+     * @param toIdentity the accepted disk. {@code toBoot} alone does not identify it: another new disk under the same
+     *     id is in its first boot too
      * @param promisedTerm the highest term that the sender has promised
      * @param leaseNanos the longest barrier that the sender may have given
      */
@@ -414,8 +428,11 @@ public record ElectionMessage(long identity, int boot, Body content) {
             return new ReplaceRefused(toBoot, SUPERSEDED + usedBoot);
         }
 
-        /** The boot number that the receiver must exceed; 0 if this refusal has another reason, or no number can exceed it. */
-        public int usedBoot() {
+        /**
+         * Returns the boot number that the receiver must exceed; 0 if this refusal has another reason, or no number can
+         * exceed it.
+         */
+        public int parseUsedBoot() {
             try {
                 int used = reason.startsWith(SUPERSEDED) ? Integer.parseInt(reason.substring(SUPERSEDED.length())) : 0;
                 return used > 0 && used < Integer.MAX_VALUE - 1 ? used : 0;
@@ -426,7 +443,8 @@ public record ElectionMessage(long identity, int boot, Body content) {
     }
 
     /**
-     * The successor of a leader that gives up. The other voters vote for it in the next term at once, without waiting for its VOTE.
+     * The successor of a leader that gives up. The other voters vote for it in the next term at once, without waiting
+     * for its VOTE.
      *
      * @param node the successor
      * @param boot the boot of that node that the leader knows

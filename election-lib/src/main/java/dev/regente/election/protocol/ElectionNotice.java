@@ -15,14 +15,15 @@ public sealed interface ElectionNotice extends Notice {
     /**
      * The known leader changed.
      *
-     * @param leader null when none is known
+     * @param leader the new leader, or null if none is known
      * @param term its term, 0 if none
      * @param hearsay whether it is known only through other nodes
      */
     record LeaderChanged(NodeId leader, long term, boolean hearsay, String reason) implements ElectionNotice {}
 
     /**
-     * This node leads. Followed by exactly one {@link Revoked} with the same token before the next one.
+     * This node has become the leader. Exactly one {@link Revoked} with the same token follows before the next {@code
+     * Elected}.
      *
      * @param token the fencing token, which is the term
      */
@@ -34,7 +35,10 @@ public sealed interface ElectionNotice extends Notice {
      */
     record LeadUntil(long token, long untilNanos) implements ElectionNotice {}
 
-    /** A majority has been silent for a while. Unless it answers, the leadership ends at this moment of the node's clock. */
+    /**
+     * A majority has been silent for a while. Unless it answers, the leadership ends at this moment of the node's
+     * clock.
+     */
     record AtRisk(long token, long untilNanos) implements ElectionNotice {}
 
     /** This node does not lead any more. */
@@ -61,27 +65,27 @@ public sealed interface ElectionNotice extends Notice {
     }
 
     /**
-     * The target requests the leadership, and the application wants to be asked first. It finishes its work and answers with {@link
-     * ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
+     * The target requests the leadership, and the application wants to be asked first. It finishes its work and answers
+     * with {@link ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
      */
     record HandOffWanted(NodeId target, long token) implements ElectionNotice {}
 
     /** A leadership transfer that was requested on this node has ended: the leadership was given up, or not. */
     record HandOffEnded(NodeId target, boolean done, String reason) implements ElectionNotice {}
 
-    /** The replacement of a lost disk has ended: it is durable, or was refused. */
+    /** The replacement of a lost data directory has either completed or been refused. */
     record ReplaceEnded(boolean done, String reason) implements ElectionNotice {}
 
     /**
-     * The disk of a peer was, or may have been, restored from an older copy. The peer cannot vote until all other
-     * voters have answered it.
+     * The data directory of a peer was, or may have been, restored from an older copy. The peer cannot vote until all
+     * other voters have answered it.
      */
     record DiskReturned(NodeId peer) implements ElectionNotice {}
 
     /**
      * The members of the cluster have changed. This node may no longer be one of them.
      *
-     * @param isFirstDisk whether this node votes with the disk that it had when it joined
+     * @param isFirstDisk whether this node votes with the data directory that it had when it joined
      */
     record MembersChanged(Configuration configuration, boolean isFirstDisk) implements ElectionNotice {}
 

@@ -6,16 +6,18 @@ import dev.regente.election.kernel.Roster;
 /**
  * The settings of one node for an election.
  *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ *
  * @param self this node, which must be in the roster
  * @param roster the members of the cluster; equal on all nodes
  * @param safety the safety level; equal on all nodes
  * @param preemption whether a higher-ranked node takes over from a lower-ranked leader
  * @param drains whether the application is asked ({@link ElectionNotice.HandOffWanted}) before a leadership transfer
- * @param keepsNothing whether this node has no disk. Exactly these nodes have negative identities, so such a node can
- *     replace its own earlier processes, but never a node with a disk
+ * @param keepsNothing whether this node has no data directory. Exactly these nodes have negative identities, so such a
+ *     node can replace its own earlier processes, but never a node with a data directory
  * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first
- *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow lap of the ring. Nodes may differ in
- *     this. If false, the node sends the same messages as release 0.5
+ *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow message round the ring. Nodes may
+ *     differ in this. If false, the node sends the same messages as release 0.5
  */
 public record ElectionSettings(
         NodeId self,
@@ -33,17 +35,20 @@ public record ElectionSettings(
      * Durations in nanoseconds of the node's monotonic clock, and the error of that clock.
      *
      * @param heartbeatNanos the time between two heartbeats of a leader
-     * @param timeoutNanos a leader silent for this long is suspected
-     * @param leaseNanos D in rule R4: how long a voter supports the leader that it acknowledged; equal on all voters; used at
-     *     {@link SafetyLevel#LEASED} only
+     * @param timeoutNanos how long a leader may be silent before it is suspected
+     * @param leaseNanos D in rule R4: how long a voter supports the leader that it acknowledged; equal on all voters;
+     *     used at {@link SafetyLevel#LEASED} only
      * @param driftPpm rho in rule R4, in millionths: clocks run at between (1 - rho) and (1 + rho) times the true rate
      * @param marginNanos subtracted from the leader's lease in addition to the drift
      */
     public record Times(long heartbeatNanos, long timeoutNanos, long leaseNanos, long driftPpm, long marginNanos) {
-        /** Heartbeat 100 ms, timeout 500 ms, lease 500 ms, drift 1 %, margin 1 ms. */
+        /** The default times: heartbeat 100 ms, timeout 500 ms, lease 500 ms, drift 1 %, margin 1 ms. */
         public static final Times USUAL = new Times(100 * MILLI, 500 * MILLI, 500 * MILLI, 10_000, MILLI);
 
-        /** The leader's own lease by rule R4: D (1 - rho) / (1 + rho) - margin; D is the voters' lease, rho the drift. */
+        /**
+         * Returns the leader's own lease by rule R4: D (1 - rho) / (1 + rho) - margin; D is the voters' lease, rho the
+         * drift.
+         */
         public long ownLeaseNanos() {
             return leaseNanos / (1_000_000 + driftPpm) * (1_000_000 - driftPpm) - marginNanos;
         }
@@ -51,9 +56,9 @@ public record ElectionSettings(
 
     /** Refuses settings with which the protocol would be useless or unsafe; the message has the numbers. */
     public ElectionSettings {
-        String heartbeat = millis(times.heartbeatNanos());
-        String timeout = millis(times.timeoutNanos());
-        String lease = millis(times.leaseNanos());
+        String heartbeat = formatDuration(times.heartbeatNanos());
+        String timeout = formatDuration(times.timeoutNanos());
+        String lease = formatDuration(times.leaseNanos());
         long drift = times.driftPpm();
         require(roster.contains(self), "node " + self + " is not among the configured nodes " + roster.ids());
         require(times.heartbeatNanos() > 0, "the heartbeat must be positive, not " + heartbeat);
@@ -68,7 +73,7 @@ public record ElectionSettings(
             require(
                     times.ownLeaseNanos() > times.heartbeatNanos(),
                     "the lease (" + lease + ") leaves a leader less than one heartbeat after the drift (" + drift
-                            + " ppm) and the margin (" + millis(times.marginNanos()) + ")");
+                            + " ppm) and the margin (" + formatDuration(times.marginNanos()) + ")");
         }
     }
 
@@ -90,11 +95,14 @@ public record ElectionSettings(
         }
     }
 
-    private static String millis(long nanos) {
+    private static String formatDuration(long nanos) {
         return nanos % MILLI == 0 ? nanos / MILLI + " ms" : nanos + " ns";
     }
 
-    /** The {@linkplain Times#USUAL usual times}, sticky preemption, and leadership transfers without the application's consent. */
+    /**
+     * Creates settings with the {@linkplain Times#USUAL default times}, sticky preemption, and leadership transfers
+     * without the application's consent.
+     */
     public static ElectionSettings of(NodeId self, Roster roster, SafetyLevel safety) {
         return new ElectionSettings(self, roster, safety, Times.USUAL, PreemptionPolicy.sticky(), false, false);
     }
@@ -128,18 +136,18 @@ public record ElectionSettings(
         return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn);
     }
 
-    /** The time between two heartbeats of a leader. */
+    /** Returns the time between two heartbeats of a leader. */
     public long heartbeatNanos() {
         return times.heartbeatNanos;
     }
 
-    /** A leader silent for this long is suspected. */
+    /** Returns how long a leader may be silent before it is suspected. */
     public long timeoutNanos() {
         return times.timeoutNanos;
     }
 
-    /** Whether leases and barriers are in force. */
-    public boolean leased() {
+    /** Returns whether the safety level uses leases. */
+    public boolean isLeased() {
         return safety == SafetyLevel.LEASED;
     }
 
@@ -149,7 +157,7 @@ public record ElectionSettings(
      * only advisory, it is the timeout (rule R7).
      */
     public long leadNanos() {
-        return leased() ? times.ownLeaseNanos() : times.timeoutNanos;
+        return isLeased() ? times.ownLeaseNanos() : times.timeoutNanos;
     }
 
     /**
@@ -157,6 +165,6 @@ public record ElectionSettings(
      * 0 without leases.
      */
     public long barrierNanos() {
-        return leased() ? times.leaseNanos : 0;
+        return isLeased() ? times.leaseNanos : 0;
     }
 }

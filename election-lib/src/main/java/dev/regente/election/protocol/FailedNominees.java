@@ -5,7 +5,8 @@ import dev.regente.election.kernel.StateFields;
 import java.util.TreeMap;
 
 /**
- * The nominees that did not become leader. They are skipped for a time that doubles with each failure, up to 32 times the first.
+ * Tracks the nodes that were nominated but did not become the leader. Such a node is skipped for a period that doubles
+ * with each failure, up to 32 times the first period.
  */
 public final class FailedNominees {
     private static final int MAX_FACTOR = 32;
@@ -20,13 +21,13 @@ public final class FailedNominees {
         this.localNode = localNode;
     }
 
-    /** Whether this node is skipped now. */
+    /** Returns whether the given node is currently skipped. */
     public boolean contains(NodeId node) {
         Entry entry = nodes.get(node);
         return entry != null && localNode.now() - entry.untilNanos() < 0;
     }
 
-    /** Skips this node, at first for one timeout. */
+    /** Records a failure of the given node. After its first failure, the node is skipped for one timeout. */
     public void add(NodeId node) {
         long shortest = localNode.settings().timeoutNanos();
         Entry before = nodes.get(node);

@@ -30,13 +30,13 @@ public record History(List<Step> steps, List<NodeId> removed) {
      */
     public record Step(int digest, @Nullable NodeId soleVoter) {}
 
-    /** Keeps the newest steps and numbers. */
+    /** Keeps the newest steps and removed ids, up to their limits. */
     public History {
-        steps = last(steps, MOST_STEPS);
-        removed = last(removed, MOST_REMOVED);
+        steps = keepLast(steps, MOST_STEPS);
+        removed = keepLast(removed, MOST_REMOVED);
     }
 
-    private static <T> List<T> last(List<T> all, int most) {
+    private static <T> List<T> keepLast(List<T> all, int most) {
         return List.copyOf(all.subList(Math.max(0, all.size() - most), all.size()));
     }
 
@@ -47,7 +47,7 @@ public record History(List<Step> steps, List<NodeId> removed) {
      * @param earlier the ids that are or were members
      * @param next the members of the next version
      */
-    History then(Step present, Collection<NodeId> earlier, Collection<NodeId> next) {
+    History append(Step present, Collection<NodeId> earlier, Collection<NodeId> next) {
         List<Step> moreSteps = new ArrayList<>(steps);
         moreSteps.add(present);
         List<NodeId> gone = new ArrayList<>(removed);
@@ -62,7 +62,7 @@ public record History(List<Step> steps, List<NodeId> removed) {
             numbers.add(Value.of(each.digest));
             numbers.add(Value.of(each.soleVoter == null ? 0 : each.soleVoter.number()));
         }
-        // two numbers for each step, because a term record has only 4 KiB
+        // Store each step as two plain numbers, because a term record has only 4 KiB.
         return Value.rec("history").with("steps", new Value.Seq(numbers)).with("removed", Value.nodes(removed));
     }
 
@@ -70,13 +70,13 @@ public record History(List<Step> steps, List<NodeId> removed) {
         List<Value> numbers = rec.seq("steps");
         List<Step> steps = new ArrayList<>();
         for (int i = 0; i + 1 < numbers.size(); i += 2) {
-            int voter = integer(numbers.get(i + 1));
-            steps.add(new Step(integer(numbers.get(i)), voter == 0 ? null : NodeId.of(voter)));
+            int voter = toInt(numbers.get(i + 1));
+            steps.add(new Step(toInt(numbers.get(i)), voter == 0 ? null : NodeId.of(voter)));
         }
         return new History(steps, rec.nodes("removed"));
     }
 
-    private static int integer(Value value) {
+    private static int toInt(Value value) {
         return Math.toIntExact(((Value.Num) value).value());
     }
 }

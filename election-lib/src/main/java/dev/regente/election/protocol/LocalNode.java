@@ -16,6 +16,8 @@ import java.util.TreeSet;
 /**
  * The context that all parts of an election kernel share: this node's identity, settings and connections, and access to
  * its host. Methods that use the host work only during an event.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class LocalNode {
     private final ElectionSettings settings;
@@ -45,32 +47,32 @@ public final class LocalNode {
         this.roster = settings.roster();
         this.quorum = roster.quorum();
         this.deadlines = new Deadlines(settings.timeoutNanos());
-        findOthers();
+        updatePeerLists();
     }
 
-    private void findOthers() {
+    private void updatePeerLists() {
         others = roster.ids().stream().filter(id -> !id.equals(self)).toList();
         otherVoters = others.stream().filter(roster::votes).toList();
     }
 
     // ------------------------------------------------------------------ identity
 
-    /** The settings of this node. */
+    /** Returns the settings of this node. */
     public ElectionSettings settings() {
         return settings;
     }
 
-    /** How long the steps of an election may take. */
+    /** Returns how long the steps of an election may take. */
     public Deadlines deadlines() {
         return deadlines;
     }
 
-    /** This node. */
+    /** Returns the id of this node. */
     public NodeId self() {
         return self;
     }
 
-    /** The members as configured, with the roles and priorities that they have reported. */
+    /** Returns the members as configured, with the roles and priorities that they have reported. */
     public Roster roster() {
         return roster;
     }
@@ -84,7 +86,7 @@ public final class LocalNode {
     public void setMembers(Roster members) {
         roster = members;
         quorum = members.quorum();
-        findOthers();
+        updatePeerLists();
     }
 
     /** Records that this configuration is durable, so that all further messages carry its id. */
@@ -92,7 +94,10 @@ public final class LocalNode {
         stored = configuration;
     }
 
-    /** Adds a member, or updates it: a lease store has no configured candidates. The size of a majority stays the same. */
+    /**
+     * Adds or updates a member. This is needed with a lease store, whose candidates are not configured in advance. The
+     * size of a majority stays the same.
+     */
     public void join(Roster.Member member) {
         if (roster.contains(member.id())) {
             update(member);
@@ -102,7 +107,7 @@ public final class LocalNode {
             members.sort(Comparator.comparing(Roster.Member::id));
             roster = new Roster(members);
         }
-        findOthers();
+        updatePeerLists();
     }
 
     /** Removes a member that has joined. */
@@ -110,51 +115,53 @@ public final class LocalNode {
         roster = new Roster(roster.members().stream()
                 .filter(member -> !member.id().equals(id))
                 .toList());
-        findOthers();
+        updatePeerLists();
     }
 
-    /** The other voters, in configured order. */
+    /** Returns the other voters, in configured order. */
     public List<NodeId> otherVoters() {
         return otherVoters;
     }
 
-    /** The size of a majority: more than half of the voters. */
+    /** Returns the size of a majority: more than half of the voters. */
     public int quorum() {
         return quorum;
     }
 
-    /** Whether this node has a vote. */
+    /** Returns whether this node has a vote. */
     public boolean votes() {
         return roster.votes(self);
     }
 
-    /** Whether this rule is in force. */
+    /** Returns whether this rule is in force. */
     public boolean enforces(Rule rule) {
         return !removed.contains(rule);
     }
 
-    /** The random number of this node's data directory. */
+    /** Returns the random number of this node's data directory. */
     public long identity() {
         return identity;
     }
 
-    /** The connected peers, as far as this node knows. */
+    /** Returns the connected peers, as far as this node knows. */
     public Set<NodeId> connectedPeers() {
         return connectedPeers;
     }
 
-    /** How many times this node has started. */
+    /** Returns how many times this node has started. */
     public int boot() {
         return boot;
     }
 
-    /** Sets the identity of the disk, and how many times this node has started. */
+    /** Sets the identity of the data directory, and how many times this node has started. */
     public void setBoot(long ownIdentity, int number) {
         identity = ownIdentity;
         boot = number;
     }
 
-    /** Whether the boot number is durable. No message may be sent before that. */
+    /**
+     * Returns whether the boot number (the count of this node's starts) is durable. No message may be sent before that.
+     */
     public boolean started() {
         return started;
     }
@@ -171,12 +178,12 @@ public final class LocalNode {
         host = current;
     }
 
-    /** The host of the running event. */
+    /** Returns the host of the running event. */
     public Host<ElectionMessage> host() {
         return host;
     }
 
-    /** The time of this node's clock, in nanoseconds. */
+    /** Returns the time of this node's clock, in nanoseconds. */
     public long now() {
         return host.now();
     }
@@ -202,17 +209,17 @@ public final class LocalNode {
         host.startTimer(timer, nanos, nanos);
     }
 
-    /** See {@link Host#stopTimer}. */
+    /** Stops the timer of this name, if it is running. */
     public void stopTimer(String timer) {
         host.stopTimer(timer);
     }
 
-    /** See {@link Host#publish}. */
+    /** Publishes a notice on this node. */
     public void publish(Notice notice) {
         host.publish(notice);
     }
 
-    /** See {@link Explanation#of(String, Object...)}. */
+    /** Publishes an explanation with the given key and details; see {@link Explanation#of(String, Object...)}. */
     public void explain(String key, Object... details) {
         host.explain(Explanation.of(key, details));
     }
@@ -227,9 +234,9 @@ public final class LocalNode {
         Roster before = roster;
         roster = state.value("roster", roster, Roster::toValue, Roster::fromValue);
         if (!roster.equals(before)) {
-            findOthers();
+            updatePeerLists();
         }
-        // saved only after a change, so that recorded runs keep their fingerprints
+        // This field is saved only after a change, so that recorded runs keep their fingerprints.
         if (state.optional("storedTerm", !stored.equals(Configuration.Id.FIRST))) {
             stored = new Configuration.Id(
                     state.number("storedTerm", stored.term()), state.number("storedVersion", stored.version()));
@@ -242,7 +249,7 @@ public final class LocalNode {
         deadlines.fields(state);
     }
 
-    /** A duration in milliseconds for explanations, 0 if it is negative. */
+    /** Converts nanoseconds to milliseconds for an explanation. A negative duration becomes 0. */
     public static long millis(long nanos) {
         return Math.max(0, nanos) / 1_000_000;
     }

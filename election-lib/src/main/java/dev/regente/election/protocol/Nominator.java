@@ -5,12 +5,16 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Finds the node that should try to lead next. It may be wrong at any time: that is safe, because only durable votes of a
+ * Finds the node that should try to lead next. A wrong choice is safe, because only durable votes of a
  * majority make a leader. Called on the kernel's thread, during an event.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public interface Nominator {
 
-    /** Starts to look for the next candidate, because there is no leader. Has no effect if that is already under way. */
+    /**
+     * Starts to look for the next candidate, because there is no leader. Has no effect if that is already under way.
+     */
     void begin();
 
     /** Stops the search, because a leader is active or this node may not be a candidate any more. */
@@ -19,8 +23,8 @@ public interface Nominator {
     /**
      * Handles a message.
      *
-     * @param boot the boot number of the sender
-     * @return false if this kind is not the nominator's
+     * @param boot how many times the sender has started
+     * @return false if the nominator does not handle this kind of message
      */
     boolean received(NodeId from, int boot, ElectionMessage.Body body);
 
@@ -36,7 +40,7 @@ public interface Nominator {
     /** Handles the end of the connection with this peer. */
     default void linkDown(NodeId peer) {}
 
-    /** Called when a peer's disk was replaced, so that its boot numbers restart at 1 (rule R13). */
+    /** Called when a peer's data directory was replaced, so that its boot numbers restart at 1 (rule R13). */
     default void diskReplaced(NodeId peer) {}
 
     /**
@@ -47,7 +51,7 @@ public interface Nominator {
     /** Explains what the nominator is doing. */
     Explanation explain();
 
-    /** The name of the nominator in saved states. */
+    /** Returns the name of the nominator in saved states. */
     String name();
 
     /** Saves or restores this part of the kernel's state. */
@@ -55,43 +59,44 @@ public interface Nominator {
 
     /** The functions of the confirming kernel that its nominator uses. */
     interface Confirmation {
-        /** The node on which the kernel and the nominator run. */
+        /** Returns the node on which the kernel and the nominator run. */
         LocalNode node();
 
-        /** Why this node may not be a candidate, or null if it may. */
+        /** Returns why this node may not be a candidate, or null if it may. */
         String whyIneligible();
 
         /**
-         * Whether this node may look for a new leader. False during the wait after a start; true if a leader is known only from
-         * other nodes.
+         * Returns whether this node may look for a new leader. False during the wait after a start; true if a leader is
+         * known only from other nodes.
          */
         boolean maySeekLeader();
 
-        /** Whether this node campaigns, or has won a term and waits for acknowledgements. */
+        /** Returns whether this node campaigns, or has won a term and waits for acknowledgements. */
         boolean isCampaigning();
 
-        /** Why this node cannot accept a nomination now, or null if it can or campaigns already. */
+        /** Returns why this node cannot accept a nomination now, or null if it can or campaigns already. */
         default String whyNominationDeclined() {
             String why = whyIneligible();
             return why == null && !isCampaigning() && !maySeekLeader() ? "leader-alive" : why;
         }
 
-        /** Whether it is worth asking this peer to campaign. */
+        /** Returns whether it is worth asking this peer to campaign. */
         default boolean mayAnswer(NodeId peer) {
             return node().connectedPeers().contains(peer);
         }
 
         /**
-         * Returns how much longer this voter must refuse all candidates, because it started without a disk (rule R5).
+         * Returns how much longer this voter must refuse all candidates, because it started without a data directory
+         * (rule R5).
          */
         default long waitAfterStartNanos() {
             return 0;
         }
 
-        /** This node's answer to its own pre-vote. */
+        /** Returns this node's answer to its own pre-vote. */
         ElectionMessage.PreCheckAnswer ownPreVoteAnswer();
 
-        /** Sends a pre-vote to all other voters, with the last leader's release if there is one. */
+        /** Sends a pre-vote to all other voters, together with the last leader's resignation if there is one. */
         void sendPreVotes(long round);
 
         /** Records a term that exists somewhere in the cluster. The next campaign uses a higher one. */

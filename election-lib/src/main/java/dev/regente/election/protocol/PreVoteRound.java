@@ -9,6 +9,8 @@ import java.util.TreeSet;
 /**
  * One node's pre-vote: before a campaign, it asks the voters whether they would vote for it, and a majority must agree
  * (rule R9).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class PreVoteRound {
     private final Confirmation confirmation;
@@ -37,22 +39,22 @@ public final class PreVoteRound {
         confirmation.sendPreVotes(round);
     }
 
-    /** The number of the newest round, 0 before the first. */
+    /** Returns the number of the newest round, 0 before the first. */
     public long number() {
         return round;
     }
 
-    /** How many voters have said yes, this node included. */
+    /** Returns how many voters have said yes, this node included. */
     public int yesCount() {
         return yes.size();
     }
 
-    /** Whether this voter has said yes. */
+    /** Returns whether this voter has said yes. */
     public boolean hasYesFrom(NodeId voter) {
         return yes.contains(voter);
     }
 
-    /** Whether a majority has said yes. */
+    /** Returns whether a majority has said yes. */
     public boolean hasMajority() {
         return yes.size() >= node.quorum();
     }
@@ -66,7 +68,7 @@ public final class PreVoteRound {
         return isThisRound;
     }
 
-    /** Counts the answer of a voter, and the leader because of which it says no. */
+    /** Counts the answer of a voter. If the answer is no, also records the leader that the voter still follows. */
     public void count(NodeId voter, boolean agrees, NodeId leader, long term) {
         if (agrees) {
             yes.add(voter);
@@ -78,7 +80,7 @@ public final class PreVoteRound {
 
     /** Ends a round that took too long: follows the leader that other nodes named, if any, and backs off. */
     public void giveUp() {
-        node.deadlines().missedRound(round);
+        node.deadlines().recordMissedRound(round);
         if (namedLeader != null) {
             confirmation.followByHearsay(namedLeader, namedTerm);
         }

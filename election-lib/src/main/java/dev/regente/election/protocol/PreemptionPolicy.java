@@ -8,14 +8,17 @@ package dev.regente.election.protocol;
  *     it asks for the leadership; otherwise 0
  */
 public record PreemptionPolicy(Kind kind, long holdDownNanos) {
-    /** The longest hold-down: {@link Rule#DAMPED_RETURN} multiplies it, and the product must not overflow. */
+    /**
+     * The longest hold-down (the wait before a takeover), in days. It is limited because {@link Rule#DAMPED_RETURN}
+     * multiplies it, and the product must not overflow.
+     */
     private static final long MAX_DAYS = 365;
 
     private static final long DAY_NANOS = 86_400_000_000_000L;
 
     /** The three policies. */
     public enum Kind {
-        /** The node does nothing: a healthy leader stays. */
+        /** The higher-ranked node never takes over from a healthy leader. */
         STICKY,
         /** The node asks for the leadership once it has been a stable follower for the hold-down. */
         AFTER_STABLE,
@@ -34,17 +37,20 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
         }
     }
 
-    /** The policy {@link Kind#STICKY}: a healthy leader stays. */
+    /** Returns the policy {@link Kind#STICKY}: a healthy leader stays. */
     public static PreemptionPolicy sticky() {
         return new PreemptionPolicy(Kind.STICKY, 0);
     }
 
-    /** The policy {@link Kind#AFTER_STABLE}: the node asks for the leadership after this long as a stable follower. */
+    /**
+     * Returns the policy {@link Kind#AFTER_STABLE}: the node asks for the leadership after this long as a stable
+     * follower.
+     */
     public static PreemptionPolicy afterStable(long holdDownNanos) {
         return new PreemptionPolicy(Kind.AFTER_STABLE, holdDownNanos);
     }
 
-    /** The policy {@link Kind#MANUAL}: the node takes the leadership only on request. */
+    /** Returns the policy {@link Kind#MANUAL}: the node takes the leadership only on request. */
     public static PreemptionPolicy manual() {
         return new PreemptionPolicy(Kind.MANUAL, 0);
     }

@@ -9,9 +9,9 @@ import dev.regente.election.kernel.Value;
  *
  * @param term the token of the holder, or of the last one
  * @param holder the node that holds the row, or null if it is free or its holder is unknown
- * @param identity the random number of the holder's process; 0 if the row is free. If the holder is unknown, a number that no
- *     process has
- * @param version higher than all versions that its writer had seen
+ * @param identity the random number of the holder's process; 0 if the row is free. If the holder is unknown, a number
+ *     that no process has
+ * @param version a number that is higher than all versions that its writer had seen
  */
 public record RegisterRow(long term, NodeId holder, long identity, long version) {
     /** The row that nobody has held yet. */
@@ -27,7 +27,7 @@ public record RegisterRow(long term, NodeId holder, long identity, long version)
         }
     }
 
-    /** Whether the row replaces one that was deleted, so that its last holder may still lead. */
+    /** Returns whether the row replaces one that was deleted, so that its last holder may still lead. */
     public boolean isHolderUnknown() {
         return holder == null && identity != 0;
     }

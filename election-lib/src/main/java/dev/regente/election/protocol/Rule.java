@@ -1,8 +1,12 @@
 package dev.regente.election.protocol;
 
 /**
- * The parts of the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md} that tests and labs can switch off, to show what
- * breaks without them. The public API has no such switch.
+ * The parts of the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md} that tests and labs can switch
+ * off, to show what breaks without them. The public API has no such switch.
+ *
+ * <p>A <em>barrier</em> is the period after
+ * acknowledging a leader in which a voter supports no other node. A <em>disk</em> is a node's data directory. A
+ * <em>release</em> is a leader's statement that it has given up its term.
  */
 public enum Rule {
     /** R1: a candidate's own vote is durable before its first VOTE leaves, and before any vote counts. */
@@ -12,7 +16,9 @@ public enum Rule {
      * answers report the voters' terms, so this also covers for a candidate that has lost its own vote.
      */
     ABOVE_ALL_SEEN(1),
-    /** R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term. */
+    /**
+     * R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term.
+     */
     PROMISE_ONCE(1),
     /** R1: a grant leaves only after the vote is durable. */
     PROMISE_DURABLE(1),
@@ -40,7 +46,10 @@ public enum Rule {
     QUARANTINE(5),
     /** R6: whether a node leads is computed at the moment of the question, not kept in a flag that a timer flips. */
     COMPUTED_ANSWER(6),
-    /** R7: a leader without a majority stops its heartbeats: if it can send but not receive, it must not prevent elections. */
+    /**
+     * R7: a leader without a majority stops its heartbeats: if it can send but not receive, it must not prevent
+     * elections.
+     */
     HEARTBEATS_STOP(7),
     /** R7: the application is warned while the leadership still runs. */
     EARLY_WARNING(7),
@@ -72,13 +81,18 @@ public enum Rule {
     PEERS_REMEMBER(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
-    /** R14: before a change, a majority has stored the present members, and acknowledged the leader with them in its own term. */
+    /**
+     * R14: before a change, a majority has stored the present members, and acknowledged the leader with them in its own
+     * term.
+     */
     MEMBERS_STORED_BEFORE_CHANGE(14),
     /** R14: a new leader stamps the configuration with its own term. */
     MEMBERS_TAKE_TERM(14),
     /** R14: a voter gives no vote to a candidate that has older members. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),
-    /** R15: nobody adopts members that cannot descend from its own, and a node whose disk has forgotten a change stops. */
+    /**
+     * R15: nobody adopts members that cannot descend from its own, and a node whose disk has forgotten a change stops.
+     */
     MEMBERS_DESCEND(15);
 
     private final int number;
@@ -87,7 +101,7 @@ public enum Rule {
         this.number = number;
     }
 
-    /** The number of its rule, 1 to 15. */
+    /** Returns the number of the rule that this constant is part of, from 1 to 15. */
     public int number() {
         return number;
     }

@@ -1,11 +1,20 @@
 package dev.regente.election.protocol;
 
-/** The safety level of a cluster; see {@code docs/concepts/guarantees.md}. The same on every node. */
+/** The safety level of a cluster; see {@code docs/concepts/guarantees.md}. All nodes must use the same level. */
 public enum SafetyLevel {
-    /** The textbook algorithm: a nominated node leads at once. No guarantee under partition, no token. */
+    /**
+     * The textbook algorithm: a nominated node leads at once. There is no fencing token, and a partition can cause two
+     * leaders.
+     */
     CLASSIC,
-    /** A majority's durable vote for each term: one holder per term, tokens only grow (S1). Needs no clocks. */
+    /**
+     * A majority votes durably in each term, so each fencing token has one holder and tokens only grow (guarantee S1).
+     * This level does not depend on clocks.
+     */
     TOKENS,
-    /** Tokens, and a leader lease: at most one leader at any instant while clock rates stay within bounds (S1, S2). */
+    /**
+     * Adds a leader lease to {@link #TOKENS}, so that there is at most one leader at any instant as long as clock drift
+     * stays within its bound (guarantees S1 and S2).
+     */
     LEASED
 }

@@ -54,51 +54,51 @@ public final class Stagger {
     }
 
     /** Starts to wait for the turn of this node, unless it has the highest rank of the remaining nodes. */
-    public void leaderLost(NodeId leader) {
-        if (!applies() || confirmation.whyIneligible() != null) {
+    public void onLeaderLost(NodeId leader) {
+        if (!isEnabled() || confirmation.whyIneligible() != null) {
             return;
         }
         place = (int) node.connectedPeers().stream()
                 .filter(peer -> !peer.equals(leader) && outranksThisNode(peer))
                 .limit(LAST_PLACE)
                 .count();
-        if (phase == Phase.FOREWARNED && node.now() - forewarnedNanos < turnsNanos(LAST_PLACE)) {
-            defer();
+        if (phase == Phase.FOREWARNED && node.now() - forewarnedNanos < turnsToNanos(LAST_PLACE)) {
+            deferToHigherRanked();
         } else if (place == LAST_PLACE) {
             // Also wait for the lease to expire. With a lease store there are no pre-votes, so this node cannot see
-            // that a higher-ranked one is waiting for that.
-            waitFor(Phase.QUEUED, barredNanos() + turnsNanos(place));
+            // that a higher-ranked node is waiting for the lease too.
+            waitFor(Phase.QUEUED, remainingLeaseNanos() + turnsToNanos(place));
         } else if (place > 0) {
-            waitFor(Phase.QUEUED, turnsNanos(place));
+            waitFor(Phase.QUEUED, turnsToNanos(place));
         }
     }
 
-    private long turnsNanos(int turns) {
+    private long turnsToNanos(int turns) {
         return turns * node.settings().timeoutNanos() / TURNS_PER_TIMEOUT;
     }
 
     /**
      * Gives the first higher-ranked node that sends a pre-vote time to win. Later pre-votes do not prolong the wait.
      */
-    public void preVoteReceived(NodeId from, ElectionMessage.PreCheck preVote) {
+    public void onPreVote(NodeId from, ElectionMessage.PreCheck preVote) {
         boolean isProbe = preVote.round() < 0;
-        if (!applies() || isProbe || !outranksThisNode(from)) {
+        if (!isEnabled() || isProbe || !outranksThisNode(from)) {
             return;
         }
         if (phase == Phase.QUEUED) {
-            defer();
+            deferToHigherRanked();
         } else if (phase != Phase.DEFERRING && !confirmation.maySeekLeader()) {
             phase = Phase.FOREWARNED;
             forewarnedNanos = node.now();
         }
     }
 
-    private boolean applies() {
+    private boolean isEnabled() {
         return node.settings().staggers() && node.roster().voters().size() > SMALL_CLUSTER;
     }
 
-    private void defer() {
-        waitFor(Phase.DEFERRING, barredNanos() + node.deadlines().answerNanos() + turnsNanos(place));
+    private void deferToHigherRanked() {
+        waitFor(Phase.DEFERRING, remainingLeaseNanos() + node.deadlines().answerNanos() + turnsToNanos(place));
     }
 
     private boolean outranksThisNode(NodeId peer) {
@@ -108,7 +108,7 @@ public final class Stagger {
                 && roster.outranks(peer, node.self());
     }
 
-    private long barredNanos() {
+    private long remainingLeaseNanos() {
         return confirmation.ownPreVoteAnswer().barredNanos();
     }
 
@@ -117,7 +117,7 @@ public final class Stagger {
         node.startTimer(TURN, nanos);
     }
 
-    /** Whether this node must not begin a nomination by itself yet. */
+    /** Returns whether this node must not begin a nomination by itself yet. */
     public boolean isWaiting() {
         return phase == Phase.QUEUED || phase == Phase.DEFERRING;
     }
@@ -130,7 +130,10 @@ public final class Stagger {
         phase = Phase.IDLE;
     }
 
-    /** Saves or restores this part of the kernel's state. Nothing is saved while idle, so recorded runs keep their fingerprints. */
+    /**
+     * Saves or restores this part of the kernel's state. Nothing is saved while idle, so recorded runs keep their
+     * fingerprints.
+     */
     public void fields(StateFields state) {
         phase = state.optional(FIELD, phase != Phase.IDLE) ? state.constant(FIELD, phase) : Phase.IDLE;
         if (phase == Phase.FOREWARNED) {

@@ -5,7 +5,10 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Value;
 import java.util.Map;
 
-/** Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have in common. */
+/**
+ * Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have
+ * in common.
+ */
 public final class EventFields {
     private EventFields() {}
 
@@ -45,7 +48,8 @@ public final class EventFields {
     /**
      * Adds the state of the kernel after the event.
      *
-     * @param before null to write the whole state, otherwise only the changes since this one are written
+     * @param before the state before the event, in which case only the changes are written; or null to write the whole
+     *     state
      */
     public static void addState(JsonLine event, Value before, Value after) {
         Map<String, String> shown = before == null ? FlatState.of(after) : FlatState.change(before, after);

@@ -44,7 +44,10 @@ public final class FlatState {
         return change;
     }
 
-    /** Returns the changes between two saved states. Fast after a single event, because equal parts are not converted to text. */
+    /**
+     * Returns the changes between two saved states. Fast after a single event, because equal parts are not converted to
+     * text.
+     */
     public static Map<String, String> change(Value before, Value after) {
         if (!(before instanceof Value.Rec old)
                 || !(after instanceof Value.Rec now)
@@ -79,7 +82,7 @@ public final class FlatState {
                 }
             }
         } else if (value instanceof Value.Bytes bytes) {
-            put(path, hex(bytes));
+            put(path, formatHex(bytes));
         } else {
             put(path, value.toString());
         }
@@ -91,7 +94,7 @@ public final class FlatState {
                 text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "… (" + text.length() + ")");
     }
 
-    /** Whether a sequence is written on one line. */
+    /** Returns whether a sequence is written on one line. */
     private static boolean fitsOnOneLine(List<Value> items) {
         for (Value item : items) {
             if (!(item instanceof Value.Num) && !(item instanceof Value.Text)) {
@@ -101,7 +104,7 @@ public final class FlatState {
         return true;
     }
 
-    private static String hex(Value.Bytes bytes) {
+    private static String formatHex(Value.Bytes bytes) {
         byte[] content = bytes.toArray();
         StringBuilder hex = new StringBuilder("0x");
         for (int i = 0; i < Math.min(MAX_BYTES, content.length); i++) {

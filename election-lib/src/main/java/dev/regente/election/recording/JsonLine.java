@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Builds a JSON object on one line. Values are numbers, booleans, texts, lists, maps and other objects. Long texts are cut, except
- * by {@link #withWholeText}.
+ * Builds a JSON object on one line. Values are numbers, booleans, texts, lists, maps and other objects. Long texts are
+ * cut, except by {@link #withWholeText}.
  */
 public final class JsonLine {
     private static final int MAX_TEXT = 600;
@@ -85,7 +85,8 @@ public final class JsonLine {
 
     private static void quote(String text, StringBuilder out) {
         out.append('"');
-        int written = 0; // most texts are appended as a whole
+        // Characters that need no escaping are appended in runs, which is usually the whole text at once.
+        int written = 0;
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             boolean quoted = c == '"' || c == '\\';

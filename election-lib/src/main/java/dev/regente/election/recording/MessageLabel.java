@@ -21,7 +21,7 @@ public record MessageLabel(String type, String content) {
     public static MessageLabel of(String type, String text) {
         String rest = (text.startsWith(type) ? text.substring(type.length()) : text).strip();
         boolean ofLibrary = text.matches("(?s)[A-Z-]+ [A-Z][A-Za-z]+\\[.*");
-        List<String> fields = fields(ofLibrary ? rest.substring(rest.indexOf('[')) : rest);
+        List<String> fields = splitFields(ofLibrary ? rest.substring(rest.indexOf('[')) : rest);
         List<String> shown = new ArrayList<>();
         for (String field : fields) {
             String name = field.substring(0, Math.max(0, field.indexOf('=')));
@@ -43,8 +43,8 @@ public record MessageLabel(String type, String content) {
                 type, content.length() > MAX_CONTENT ? content.substring(0, MAX_CONTENT) + "…" : content);
     }
 
-    /** Splits a text in brackets at the commas that are in no further brackets. */
-    private static List<String> fields(String text) {
+    /** Splits a text in brackets at the commas that are not inside nested brackets. */
+    private static List<String> splitFields(String text) {
         if (!text.matches("(?s)[\\[({](\\w+=.*)?[\\])}]")) {
             return text.isEmpty() ? List.of() : List.of(text);
         }
@@ -66,7 +66,9 @@ public record MessageLabel(String type, String content) {
         return fields;
     }
 
-    /** Whether messages of this type are heartbeats or acknowledgements, which books neither draw nor count. */
+    /**
+     * Returns whether messages of this type are heartbeats or acknowledgements, which textbooks neither draw nor count.
+     */
     public static boolean isRoutine(String type) {
         String name = type.toUpperCase(Locale.ROOT);
         return name.contains("HEARTBEAT") || ROUTINE_TYPES.contains(name);

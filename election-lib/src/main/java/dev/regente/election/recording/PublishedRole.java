@@ -17,19 +17,22 @@ public final class PublishedRole {
     private long term;
     private NodeId leader;
 
-    /** Restores the role that was published before recording began, as far as the {@linkplain FlatState saved state} contains it. */
+    /**
+     * Restores the role that was published before recording began, as far as the {@linkplain FlatState saved state}
+     * contains it.
+     */
     public void restore(NodeId self, Map<String, String> state) {
         for (String path : LEADER_PATHS) {
-            long told = number(state.get(path));
+            long told = parseNumberOrZero(state.get(path));
             if (leader == null && told > 0) {
                 leader = NodeId.of((int) told);
             }
         }
         leads = self.equals(leader);
-        term = number(state.get(TERM_PATH));
+        term = parseNumberOrZero(state.get(TERM_PATH));
     }
 
-    private static long number(String text) {
+    private static long parseNumberOrZero(String text) {
         return text != null && text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 

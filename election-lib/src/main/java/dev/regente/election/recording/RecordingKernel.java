@@ -14,14 +14,16 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A proxy between a kernel and its host that writes a trace line for each event and its effects. It changes neither events nor
- * effects. Sent and received messages of different nodes are matched when the files are read. Used on the thread of the host; the
- * consumer of the lines must not block.
+ * A proxy between a kernel and its host that writes a trace line for each event and its effects. It changes neither
+ * events nor effects. Sent and received messages of different nodes are matched when the files are read. Used on the
+ * thread of the host; the consumer of the lines must not block.
  *
  * @param <M> the protocol's messages
  */
 public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
-    /** After this many events the whole state is written again, so that a reader of only the newest file soon knows it. */
+    /**
+     * After this many events the whole state is written again, so that a reader of only the newest file soon knows it.
+     */
     private static final int EVENTS_PER_WHOLE_STATE = 256;
 
     private static final long NO_END = Long.MAX_VALUE / 2;
@@ -74,7 +76,8 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
     @Override
     public void on(Event<M> event, Host<M> realHost) {
         host = realHost;
-        if (events == 0) { // the first event may be a request of another part of the node, before Started
+        // The first event is not always Started: another part of the node may send a request earlier.
+        if (events == 0) {
             startNanos = realHost.now();
             writeHeader();
         }
@@ -89,7 +92,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
             line.with("what", what);
         }
         if (event instanceof Event.Received<M> it) {
-            line.with("message", message(it.message()).with("from", it.from().number()));
+            line.with("message", toJson(it.message()).with("from", it.from().number()));
         }
         try {
             kernel.on(event, this);
@@ -117,7 +120,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
                 .toString());
     }
 
-    private JsonLine message(M message) {
+    private JsonLine toJson(M message) {
         return new JsonLine().with("type", messageName.apply(message)).with("text", message);
     }
 
@@ -158,7 +161,7 @@ public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
 
     @Override
     public void send(NodeId to, M message) {
-        effects.add("sent", message(message).with("to", to.number()));
+        effects.add("sent", toJson(message).with("to", to.number()));
         host.send(to, message);
     }
 

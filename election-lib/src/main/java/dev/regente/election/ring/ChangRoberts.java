@@ -7,9 +7,9 @@ import dev.regente.election.protocol.ElectionMessage.RingMessage.Kind;
 import java.util.List;
 
 /**
- * The ring of E. Chang and R. Roberts, "An improved algorithm for decentralized extrema-finding in circular configurations of
- * processes", Communications of the ACM 22(5), 1979: a node forwards higher ids and drops lower ones; a node whose own id
- * returns has won, and sends ELECTED round.
+ * The ring of E. Chang and R. Roberts, "An improved algorithm for decentralized extrema-finding in circular
+ * configurations of processes", Communications of the ACM 22(5), 1979: a node forwards higher ids and drops lower ones;
+ * a node whose own id returns has won, and sends ELECTED around the ring.
  *
  * <p>Textbooks have two variants, which differ in the winner and in the number of messages.
  */
@@ -75,11 +75,11 @@ public final class ChangRoberts extends ClassicRing {
         } else if (!participant) {
             startElection();
         }
-        // else the message is dropped: this node has already sent a higher id, its own or another
+        // Otherwise the message is dropped, because this node has already sent a higher id.
     }
 
     @Override
-    void ownFields(StateFields state) {
+    void saveOrRestoreOwnFields(StateFields state) {
         participant = state.flag("participant", participant);
     }
 }

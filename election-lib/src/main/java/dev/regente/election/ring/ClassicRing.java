@@ -22,7 +22,10 @@ import java.util.TreeSet;
 public abstract class ClassicRing extends ClassicKernel {
     private static final String HOP = "HOP-";
 
-    /** The maximum hops of a message that a node without peers forwards to itself. Each hop is a nested call. */
+    /**
+     * How often a node without live peers may forward a message to itself. This is limited because each hop is a nested
+     * call.
+     */
     private static final int MAX_LAPS_ALONE = 64;
 
     /** Asks a node to hold an election now. */
@@ -55,7 +58,9 @@ public abstract class ClassicRing extends ClassicKernel {
 
     private long lastHop;
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
-    /** The nodes whose connection has closed, and that were not heard since. Their acknowledgements are not waited for. */
+    /**
+     * The nodes whose connection has closed, and that were not heard since. Their acknowledgements are not waited for.
+     */
     private final TreeSet<NodeId> disconnected = new TreeSet<>();
 
     ClassicRing(String name, ClassicSettings settings, NodeId initial, int maxIds) {
@@ -77,7 +82,7 @@ public abstract class ClassicRing extends ClassicKernel {
     abstract void handle(RingMessage message);
 
     /** Saves or restores the additional state of an algorithm. */
-    void ownFields(StateFields state) {}
+    void saveOrRestoreOwnFields(StateFields state) {}
 
     final boolean mayLead() {
         return settings.mayLead();
@@ -102,7 +107,7 @@ public abstract class ClassicRing extends ClassicKernel {
             return;
         }
         if ((message.hopsLeft() == 0 || message.hopsLeft() > MAX_LAPS_ALONE) && isAlone()) {
-            // the message would return again and again, because the node that ends its lap is gone
+            // The message would circulate forever, because the node that should remove it from the ring is gone.
             explain("ring-broken", "type", message.type(), "tried", successors);
             if (mayLead()) {
                 startElection();
@@ -113,14 +118,20 @@ public abstract class ClassicRing extends ClassicKernel {
         sendToSuccessor(new RingMessage(message.kind(), 0, hopsLeft, message.node(), ids));
     }
 
-    /** Whether the connections to all other nodes have closed, so that each message is back at once. */
+    /**
+     * Returns whether the connections to all other nodes have closed, so that each message returns to this node at
+     * once.
+     */
     private boolean isAlone() {
         return settings.hopNanos() != 0
                 && successors.size() == settings.order().size() - 1
                 && disconnected.containsAll(successors);
     }
 
-    /** Sends a message to the next node that acknowledges it; to this one if the ring has no other. */
+    /**
+     * Sends a message to the next node that acknowledges it. If the ring has no other node, this node handles the
+     * message itself.
+     */
     final void sendToSuccessor(RingMessage message) {
         if (settings.order().size() == 1) {
             handle(message);
@@ -132,11 +143,11 @@ public abstract class ClassicRing extends ClassicKernel {
             lastHop++;
             RingMessage numbered =
                     new RingMessage(message.kind(), lastHop, message.hopsLeft(), message.node(), message.ids());
-            tryNext(lastHop, new Pending(numbered, 0));
+            sendToNextSuccessor(lastHop, new Pending(numbered, 0));
         }
     }
 
-    private void tryNext(long hop, Pending sent) {
+    private void sendToNextSuccessor(long hop, Pending sent) {
         int tried = sent.tried();
         // Send also to disconnected successors, so that the message count does not depend on what this node knows.
         while (tried < successors.size()) {
@@ -151,19 +162,19 @@ public abstract class ClassicRing extends ClassicKernel {
         }
         pending.remove(hop);
         if (successors.size() == settings.order().size() - 1) {
-            // no other node is alive: the message is back at once
+            // No other node is alive, so the message returns to this node at once.
             handle(sent.message());
         } else {
             explain("ring-broken", "type", sent.message().type(), "tried", successors);
         }
     }
 
-    private void skip(long hop) {
+    private void skipSilentSuccessor(long hop) {
         Pending sent = pending.remove(hop);
         if (sent != null) {
             host().stopTimer(HOP + hop);
             explain("skips", "node", successors.get(sent.tried() - 1));
-            tryNext(hop, sent);
+            sendToNextSuccessor(hop, sent);
         }
     }
 
@@ -208,7 +219,7 @@ public abstract class ClassicRing extends ClassicKernel {
     }
 
     private void startElectionAndTimeout() {
-        // a message may be lost unnoticed: try again if no leader announces itself
+        // A message may be lost unnoticed, so try again if no leader announces itself.
         startLeaderTimeout(2 * settings.timeoutNanos(), 2 * settings.timeoutNanos());
         startElection();
     }
@@ -224,7 +235,7 @@ public abstract class ClassicRing extends ClassicKernel {
         if (settings.starts()) {
             startElectionAndTimeout();
         } else if (initial == null) {
-            // an election at the very start would find no connections
+            // Wait before the first election, because no connections are open yet.
             startLeaderTimeout(settings.timeoutNanos() / 2, settings.timeoutNanos());
         }
     }
@@ -243,7 +254,7 @@ public abstract class ClassicRing extends ClassicKernel {
                 host.stopTimer(HOP + ack.hop());
             }
         } else if (body instanceof Heartbeat) {
-            // of two leaders the higher one is followed, so that the lower one gives up
+            // If there are two leaders, follow the one with the higher id, so that the other gives up.
             if (leader() == null || from.compareTo(leader()) >= 0) {
                 acceptLeader(from);
             }
@@ -257,7 +268,7 @@ public abstract class ClassicRing extends ClassicKernel {
         switch (timer) {
             case LEADER_SILENT -> suspect("silent");
             case HEARTBEAT -> sendHeartbeats();
-            default -> skip(Long.parseLong(timer.substring(HOP.length())));
+            default -> skipSilentSuccessor(Long.parseLong(timer.substring(HOP.length())));
         }
     }
 
@@ -275,7 +286,7 @@ public abstract class ClassicRing extends ClassicKernel {
         for (long hop : List.copyOf(pending.keySet())) {
             Pending sent = pending.get(hop);
             if (sent != null && successors.get(sent.tried() - 1).equals(peer)) {
-                skip(hop);
+                skipSilentSuccessor(hop);
             }
         }
         if (peer.equals(leader()) && hasFailureDetector()) {
@@ -300,6 +311,6 @@ public abstract class ClassicRing extends ClassicKernel {
         state.nodes("gone", disconnected);
         state.values("pending", pending, Pending::toValue, Pending::from, each -> each.message()
                 .hop());
-        ownFields(state);
+        saveOrRestoreOwnFields(state);
     }
 }

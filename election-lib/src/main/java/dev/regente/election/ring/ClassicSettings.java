@@ -8,17 +8,17 @@ import java.util.List;
 /**
  * The settings of a node in a ring at level {@code classic}. Durations are nanoseconds.
  *
- * @param self this node; one that is not in the order only follows
- * @param order the nodes in the direction of travel, the same on all
+ * @param self this node; if it is not listed in {@code order}, it only follows the leader
+ * @param order the nodes in the direction of travel, which must be the same on all nodes
  * @param observers nodes outside the ring that hear its leader's heartbeats
  * @param starts whether this node holds an election when its process starts
  * @param mayLead whether it competes in elections, or only forwards messages
- * @param hopNanos how long to wait for a successor's acknowledgement before the next one is tried; 0 for none: messages are
- *     sent once, without acknowledgement
+ * @param hopNanos how long to wait for a successor's acknowledgement before the next one is tried; 0 for none: messages
+ *     are sent once, without acknowledgement
  * @param successors how many of the next nodes are known; they are tried in this order
  * @param hopLimit the hops after which a message is dropped; 0 for never, as in the papers
  * @param heartbeatNanos the time between two heartbeats of a leader; 0 for no failure detector
- * @param timeoutNanos a leader that is silent for this time is suspected; not used without heartbeats
+ * @param timeoutNanos how long a leader may be silent before it is suspected; not used without heartbeats
  */
 public record ClassicSettings(
         NodeId self,
@@ -34,7 +34,7 @@ public record ClassicSettings(
 
     private static final int MAX_LAPS = 8;
 
-    /** Copies, and refuses an empty ring. */
+    /** Copies the lists, and rejects an empty ring and invalid values. */
     public ClassicSettings {
         order = List.copyOf(order);
         observers = List.copyOf(observers);
@@ -49,12 +49,14 @@ public record ClassicSettings(
         }
     }
 
-    /** Settings for a real cluster: with a failure detector, skipped dead successors, and a hop limit. */
+    /**
+     * Creates the settings for a real cluster, which detect a failed leader, skip dead successors and limit the hops.
+     */
     public static ClassicSettings of(ElectionSettings settings) {
         return of(settings, false, settings.timeoutNanos() / 4);
     }
 
-    /** Settings for a real cluster, with these values of {@code starts} and {@code hopNanos}. */
+    /** Creates the settings for a real cluster, with the given values of {@code starts} and {@code hopNanos}. */
     public static ClassicSettings of(ElectionSettings settings, boolean starts, long hopNanos) {
         Roster roster = settings.roster();
         List<NodeId> order = roster.voters();

@@ -26,7 +26,7 @@ final class LapForwarder {
         }
 
         static Pending from(Value.Rec rec) {
-            return new Pending(LapState.lap(rec.rec("lap")), rec.node("to"));
+            return new Pending(LapState.readLap(rec.rec("lap")), rec.node("to"));
         }
     }
 
@@ -46,7 +46,7 @@ final class LapForwarder {
         this.onReturn = onReturn;
     }
 
-    /** How long to wait for an acknowledgement. */
+    /** Returns how long to wait for an acknowledgement. */
     long hopNanos() {
         return Math.max(1, node.deadlines().answerNanos());
     }
@@ -59,7 +59,7 @@ final class LapForwarder {
             return;
         }
         lastHop++;
-        sendAfter(node.self(), lap.forwarded(lastHop));
+        sendAfter(node.self(), lap.withNextHop(lastHop));
     }
 
     /** Sends a lap to the next connected node after {@code last} that it has not passed; its initiator comes last. */
@@ -68,7 +68,8 @@ final class LapForwarder {
         List<NodeId> order = node.roster().voters();
         boolean isLast = last.equals(initiator) && !last.equals(node.self());
         if (!order.contains(node.self())) {
-            isLast = true; // this node has lost its place in the ring
+            // This node is no longer part of the ring.
+            isLast = true;
         }
         int place = order.indexOf(order.contains(last) ? last : node.self());
         for (int i = 1; !isLast && !order.get((place + i) % order.size()).equals(node.self()); i++) {
@@ -97,42 +98,43 @@ final class LapForwarder {
         node.send(to, lap);
     }
 
-    void acknowledged(long hop) {
+    void onHopAck(long hop) {
         if (pending.remove(hop) != null) {
             node.stopTimer(HOP + hop);
         }
     }
 
     /** Handles a timer; returns false if it belongs to no hop. */
-    boolean timerFired(String timer) {
+    boolean handleTimer(String timer) {
         if (!timer.startsWith(HOP)) {
             return false;
         }
-        skip(Long.parseLong(timer.substring(HOP.length())), hopNanos());
+        handleUnacknowledgedHop(Long.parseLong(timer.substring(HOP.length())), hopNanos());
         return true;
     }
 
-    void linkDown(NodeId peer) {
+    void onLinkDown(NodeId peer) {
         for (long hop : List.copyOf(pending.keySet())) {
             Pending sent = pending.get(hop);
             if (sent != null && sent.to().equals(peer)) {
                 node.stopTimer(HOP + hop);
-                skip(hop, 0);
+                handleUnacknowledgedHop(hop, 0);
             }
         }
     }
 
-    private void skip(long hop, long waitedNanos) {
+    private void handleUnacknowledgedHop(long hop, long waitedNanos) {
         Pending sent = pending.remove(hop);
         if (sent == null) {
             return;
         }
-        // sent again under the same number: any acknowledgement shows that the lap has arrived
-        Lap lap = sent.lap().older(waitedNanos);
+        // The lap is resent with the same hop number, because any acknowledgement shows that it has arrived.
+        Lap lap = sent.lap().withTimeReducedBy(waitedNanos);
         NodeId to = sent.to();
         if (waitedNanos > 0 && !to.equals(lap.id().initiator())) {
-            // the initiator gets the lap again, so its acknowledgement may be that of the second message
-            node.deadlines().missedHop(to, hop);
+            // The initiator is excluded because it is sent the lap again, so its late acknowledgement might answer the
+            // second message and would prove no delay.
+            node.deadlines().recordMissedHop(to, hop);
         }
         LapId id = lap.id();
         node.explain("skips", "node", to, "of", id.initiator(), "seq", id.seq());
@@ -140,13 +142,14 @@ final class LapForwarder {
                 && waitedNanos > 0
                 && lap.leftNanos() > 0
                 && node.connectedPeers().contains(to)) {
-            // no other node is left: send the lost message again
+            // No other node is left, so send the lost message again.
             send(to, lap);
         } else {
             sendAfter(to, lap);
         }
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         lastHop = state.number("lastHop", lastHop);
         state.values("pending", pending, Pending::toValue, Pending::from, each -> each.lap()

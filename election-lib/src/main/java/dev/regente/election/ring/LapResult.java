@@ -41,15 +41,15 @@ final class LapResult {
         return visited.keySet();
     }
 
-    long highestPromise() {
+    long findHighestPromisedTerm() {
         return visited.values().stream().mapToLong(LapEntry::promisedTerm).reduce(0, Math::max);
     }
 
-    long longestBarrier() {
+    long findLongestLeaseWait() {
         return visited.values().stream().mapToLong(LapEntry::barredNanos).reduce(0, Math::max);
     }
 
-    /** Whether a node agrees, may be a candidate, and has proven links to a majority. */
+    /** Returns whether a node agrees, may be a candidate, and has proven links to a majority. */
     boolean canWin(LapEntry entry) {
         long proven = entry.proven().stream()
                 .distinct()
@@ -58,8 +58,11 @@ final class LapResult {
         return entry.eligible() && entry.yes() && proven + 1 >= node.quorum();
     }
 
-    /** The best node that can win, or null. A node that has failed as nominee is chosen only if no other can win. */
-    LapEntry best() {
+    /**
+     * Returns the best node that can win, or null. A node that has failed as nominee is chosen only if no other can
+     * win.
+     */
+    LapEntry findBest() {
         return visited.values().stream()
                 .filter(entry -> mayLead(entry.node()) && canWin(entry))
                 .max(Comparator.comparing((LapEntry entry) -> !failedNominees.contains(entry.node()))
@@ -68,8 +71,8 @@ final class LapResult {
     }
 
     /**
-     * Whether a node that outranks {@code best} may start its own campaign: it refused or missed the lap, but has
-     * agreed to a pre-vote since. Two simultaneous campaigns could split the votes.
+     * Returns whether a node that outranks {@code best} may start its own campaign: it refused or missed the lap, but
+     * has agreed to a pre-vote since. Two simultaneous campaigns could split the votes.
      */
     boolean hasBetterCandidate(LapEntry best, Predicate<NodeId> agreesNow) {
         return node.roster().voters().stream()
@@ -81,12 +84,14 @@ final class LapResult {
                         && !failedNominees.contains(each));
     }
 
-    /** Whether a node may campaign without a nomination: it is eligible but refused the lap, or was not visited. */
+    /**
+     * Returns whether a node may campaign without a nomination: it is eligible but refused the lap, or was not visited.
+     */
     private static boolean mayCampaign(LapEntry entry) {
         return entry == null || (!entry.yes() && entry.eligible());
     }
 
-    /** Whether no connected node that may lead outranks this one; failed nominees do not count. */
+    /** Returns whether no connected node that may lead outranks this node; failed nominees do not count. */
     boolean isBestConnected() {
         return node.roster().members().stream()
                 .map(Roster.Member::id)
@@ -100,7 +105,8 @@ final class LapResult {
         return node.roster().contains(id) && node.roster().member(id).role() == Roster.Role.VOTER;
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
-        state.values("visited", visited, LapState::toValue, LapState::entry, LapEntry::node);
+        state.values("visited", visited, LapState::toValue, LapState::readEntry, LapEntry::node);
     }
 }

@@ -30,14 +30,14 @@ final class LapState {
                 .with("withinNanos", nominated.withinNanos());
     }
 
-    static Lap lap(Value.Rec rec) {
+    static Lap readLap(Value.Rec rec) {
         LapId id = new LapId(rec.node("initiator"), rec.integer("boot"), rec.num("seq"));
         long hop = rec.num("hop");
         int hopsLeft = rec.integer("hopsLeft");
         long left = rec.num("leftNanos");
         if (rec.name().equals("nominate")) {
             List<LapEntry> entries = new ArrayList<>();
-            rec.seq("entries").forEach(each -> entries.add(entry((Value.Rec) each)));
+            rec.seq("entries").forEach(each -> entries.add(readEntry((Value.Rec) each)));
             return new Nominate(id, hop, hopsLeft, left, entries);
         }
         return new Nominated(
@@ -57,7 +57,7 @@ final class LapState {
                 .with("proven", Value.nodes(entry.proven()));
     }
 
-    static LapEntry entry(Value.Rec rec) {
+    static LapEntry readEntry(Value.Rec rec) {
         return new LapEntry(
                 rec.node("node"),
                 rec.integer("priority"),

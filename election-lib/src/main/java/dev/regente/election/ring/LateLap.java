@@ -8,10 +8,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Limits how long a node waits for its lap to return. A lap takes one link latency for each node and one deadline for
- * each silent node, but the guaranteed election time (L1) must not grow with the ring. Direct answers to the pre-vote
- * arrive within one timeout in a ring of any size. So after each timeout, the node checks whether it is its turn to
- * campaign without the lap.
+ * Limits how long a node waits for its <i>lap</i>, a message that travels round the ring, to return. A lap takes one
+ * link latency for each node and one deadline for each silent node, but the guaranteed election time must not grow with
+ * the ring. Direct answers to the pre-vote arrive within one timeout in a ring of any size. So after each timeout, the
+ * node checks whether it is its turn to campaign without the lap.
  *
  * <p>Turns are one timeout apart, which is enough for a higher-ranked node to store its own vote and request the
  * others.
@@ -29,7 +29,7 @@ final class LateLap {
     private final Confirmation confirmation;
     private final LocalNode node;
 
-    /** Whether this node has campaigned without its lap since there was a leader. */
+    /** Whether this node has campaigned without waiting for its lap since the last time there was a leader. */
     private boolean hadTurn;
     /**
      * The higher-ranked nodes that compete with this one. Before this node's turn, they are those that sent a pre-vote,
@@ -46,12 +46,12 @@ final class LateLap {
         this.node = confirmation.node();
     }
 
-    private boolean applies() {
+    private boolean isEnabled() {
         return node.settings().staggers() && node.roster().voters().size() > SMALL_RING;
     }
 
-    void lapSent() {
-        if (applies()) {
+    void onLapSent() {
+        if (isEnabled()) {
             promisedTerm = confirmation.ownPreVoteAnswer().promisedTerm();
             awaitNextTurn();
         }
@@ -70,13 +70,13 @@ final class LateLap {
         promisedTerm = 0;
     }
 
-    void preVoteReceived(NodeId from) {
+    void onPreVote(NodeId from) {
         if (!hadTurn) {
             addRival(from);
         }
     }
 
-    void voteRequested(NodeId from) {
+    void onVoteRequest(NodeId from) {
         if (hadTurn) {
             addRival(from);
         }
@@ -92,7 +92,7 @@ final class LateLap {
     }
 
     private void addRival(NodeId from) {
-        if (applies() && node.roster().votes(from) && node.roster().outranks(from, node.self())) {
+        if (isEnabled() && node.roster().votes(from) && node.roster().outranks(from, node.self())) {
             rivals.add(from);
         }
     }
@@ -104,15 +104,16 @@ final class LateLap {
     }
 
     /**
-     * Whether this node has voted for another candidate since it sent its lap. Campaigning now would disrupt that
-     * candidate.
+     * Returns whether this node has voted for another candidate since it sent its lap. Campaigning now would disrupt
+     * that candidate.
      */
-    boolean hasVotedSince() {
+    boolean hasVotedSinceLapSent() {
         return turn > 0 && confirmation.ownPreVoteAnswer().promisedTerm() > promisedTerm;
     }
 
     /**
-     * Whether all rivals have had their turns. A rival that sent a pre-vote but does not answer this node gets no turn.
+     * Returns whether all rivals have had their turns. A rival that sent a pre-vote but does not answer this node gets
+     * no turn.
      */
     boolean isOwnTurn(Set<NodeId> answeredBy) {
         long ahead = hadTurn
@@ -125,7 +126,10 @@ final class LateLap {
         return turn >= LAST_TURN;
     }
 
-    /** Saves or restores this part of the nominator's state. Nothing is saved while unused, so recorded runs keep their fingerprints. */
+    /**
+     * Saves or restores this part of the nominator's state. Nothing is saved while unused, so recorded runs keep their
+     * fingerprints.
+     */
     void fields(StateFields state) {
         if (state.optional(FIELD, turn > 0 || hadTurn || !rivals.isEmpty())) {
             state.part(FIELD, part -> {

@@ -24,11 +24,13 @@ import java.util.TreeSet;
  * node; the highest-ranked node that can win is then nominated. Based on the algorithms of G. Le Lann (1977), E. Chang
  * and R. Roberts (1979) and the textbooks.
  *
- * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code docs/internals/protocol/ring.md}: hops are
- * acknowledged and dead successors skipped; a lap has a number, a hop limit and a deadline, after which its initiator starts
- * the next; a node handles each lap once; only a node with proven links to a majority is nominated; voters that the lap did not
- * reach are asked directly; a nominee that does not become active is skipped for a while; and a slow lap is not
- * awaited ({@link LateLap}).
+ * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code
+ * docs/internals/protocol/ring.md}: hops are acknowledged and dead successors skipped; a lap has a number, a hop limit
+ * and a deadline, after which its initiator starts the next; a node handles each lap once; only a node with proven
+ * links to a majority is nominated; voters that the lap did not reach are asked directly; a nominee that does not
+ * become active is skipped for a while; and a slow lap is not awaited ({@link LateLap}).
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class RingNominator implements Nominator {
     private static final String LAP = "LAP";
@@ -79,13 +81,13 @@ public final class RingNominator implements Nominator {
         return node.settings().timeoutNanos();
     }
 
-    private int voters() {
+    private int countVoters() {
         return node.roster().voters().size();
     }
 
-    /** The deadline of a lap, which allows for a few skipped nodes. */
+    /** Returns the deadline of a lap, which allows for a few skipped nodes. */
     private long lapNanos() {
-        return timeoutNanos() + voters() * forwarder.hopNanos() / 2;
+        return timeoutNanos() + countVoters() * forwarder.hopNanos() / 2;
     }
 
     // ------------------------------------------------------------------ laps of this node
@@ -100,16 +102,16 @@ public final class RingNominator implements Nominator {
         lapResult.clear();
         answeredBy.clear();
         node.startTimer(LAP, lapNanos());
-        lateLap.lapSent();
+        lateLap.onLapSent();
         preVote.begin();
-        forwarder.forward(new Nominate(ownLap(), 0, 2 * voters(), lapNanos(), List.of(ownEntry())));
+        forwarder.forward(new Nominate(currentLapId(), 0, 2 * countVoters(), lapNanos(), List.of(createOwnEntry())));
     }
 
-    private LapId ownLap() {
+    private LapId currentLapId() {
         return new LapId(node.self(), node.boot(), preVote.number());
     }
 
-    private LapEntry ownEntry() {
+    private LapEntry createOwnEntry() {
         PreCheckAnswer answer = confirmation.ownPreVoteAnswer();
         return new LapEntry(
                 node.self(),
@@ -132,19 +134,22 @@ public final class RingNominator implements Nominator {
             lapResult.add(entry);
             preVote.count(entry.node(), entry.yes() && node.roster().votes(entry.node()), entry.leader(), entry.term());
         }
-        // wait a little for pending answers, and for a no that becomes a yes
+        // Wait briefly for pending answers, because a voter that said no may still change its answer to yes.
         node.startTimer(LAP, timeoutNanos() / 2);
-        decide(false);
+        nominateOrGiveUp(false);
     }
 
-    /** Nominates the best node that can win, if a majority agrees (rule R9). Otherwise gives up, if this is the {@code last} attempt. */
-    private void decide(boolean last) {
-        if (lateLap.hasVotedSince()) {
+    /**
+     * Nominates the best node that can win, if a majority agrees (rule R9). Otherwise gives up, if this is the {@code
+     * last} attempt.
+     */
+    private void nominateOrGiveUp(boolean last) {
+        if (lateLap.hasVotedSinceLapSent()) {
             waitForCandidate();
             return;
         }
-        lapResult.add(ownEntry());
-        LapEntry best = preVote.hasMajority() ? lapResult.best() : null;
+        lapResult.add(createOwnEntry());
+        LapEntry best = preVote.hasMajority() ? lapResult.findBest() : null;
         if (best != null && !last && lapResult.hasBetterCandidate(best, preVote::hasYesFrom)) {
             // A higher-ranked node still followed the leader when the lap passed, or was briefly silent. It has
             // answered since, and will start its own campaign.
@@ -158,40 +163,43 @@ public final class RingNominator implements Nominator {
         }
     }
 
-    /** Goes on with the direct answers alone, because the lap has taken another timeout. */
+    /**
+     * Tries to decide from the direct pre-vote answers alone, because the lap has not returned within another timeout.
+     */
     private void handleLateLap() {
-        if (lateLap.hasVotedSince()) {
+        if (lateLap.hasVotedSinceLapSent()) {
             waitForCandidate();
         } else if (lateLap.isOwnTurn(answeredBy) && canWinByDirectAnswers()) {
             lateLap.takeTurn();
             nominateSelf();
         } else if (lateLap.isLastTurn()) {
-            decide(true);
+            nominateOrGiveUp(true);
         } else {
             lateLap.awaitNextTurn();
         }
     }
 
     private boolean canWinByDirectAnswers() {
-        return preVote.hasMajority() && lapResult.canWin(ownEntry());
+        return preVote.hasMajority() && lapResult.canWin(createOwnEntry());
     }
 
     private void nominateSelf() {
-        lapResult.add(ownEntry());
+        lapResult.add(createOwnEntry());
         nominate(node.self());
     }
 
     private void nominate(NodeId best) {
-        long highest = lapResult.highestPromise();
+        long highest = lapResult.findHighestPromisedTerm();
         confirmation.observeTerm(highest);
-        long within = clampWait(lapResult.longestBarrier() + node.deadlines().nomineeNanos());
+        long within =
+                clampWait(lapResult.findLongestLeaseWait() + node.deadlines().nomineeNanos());
         boolean own = best.equals(node.self());
         if (own) {
             enterPhase(Phase.STANDING);
         } else {
             waitFor(best, within);
         }
-        forwarder.forward(new Nominated(ownLap(), 0, 2 * voters(), lapNanos(), best, highest, within));
+        forwarder.forward(new Nominated(currentLapId(), 0, 2 * countVoters(), lapNanos(), best, highest, within));
         if (own) {
             confirmation.campaign();
         }
@@ -254,8 +262,8 @@ public final class RingNominator implements Nominator {
             handleLap(lap);
         } else if (body instanceof HopAck ack) {
             if (ack.toBoot() == node.boot()) {
-                node.deadlines().acknowledged(from, ack.hop());
-                forwarder.acknowledged(ack.hop());
+                node.deadlines().recordHopAck(from, ack.hop());
+                forwarder.onHopAck(ack.hop());
             }
         } else if (body instanceof PreCheckAnswer answer) {
             if (phase == Phase.LAP && preVote.count(from, answer)) {
@@ -275,23 +283,23 @@ public final class RingNominator implements Nominator {
 
     @Override
     public void preVoteReceived(NodeId from) {
-        lateLap.preVoteReceived(from);
+        lateLap.onPreVote(from);
     }
 
     @Override
     public void voteRequested(NodeId from) {
-        lateLap.voteRequested(from);
+        lateLap.onVoteRequest(from);
     }
 
     /** Counts a direct answer, because the lap may not reach all voters. */
     private void handleDirectAnswer(NodeId voter) {
         answeredBy.add(voter);
         if (lapReturned) {
-            decide(false);
+            nominateOrGiveUp(false);
             return;
         }
         if (canWinByDirectAnswers() && lapResult.isBestConnected()) {
-            // the lap cannot change the result any more
+            // The lap cannot change the result any more.
             nominateSelf();
         }
     }
@@ -301,7 +309,7 @@ public final class RingNominator implements Nominator {
     private void handleLap(Lap lap) {
         NodeId initiator = lap.id().initiator();
         if (initiator.equals(node.self())) {
-            if (lap.id().equals(ownLap())) {
+            if (lap.id().equals(currentLapId())) {
                 handleReturnedLap(lap);
             } else {
                 explainIgnored(lap, "not-its-newest");
@@ -327,7 +335,7 @@ public final class RingNominator implements Nominator {
             explainIgnored(lap, "own-lap-is-out");
             return;
         }
-        forwarder.forward(lap.with(ownEntry()));
+        forwarder.forward(lap.with(createOwnEntry()));
     }
 
     private void handleNominated(Nominated lap) {
@@ -344,15 +352,15 @@ public final class RingNominator implements Nominator {
                 && confirmation.maySeekLeader()
                 && confirmation.whyIneligible() == null
                 && !failedNominees.contains(lap.nominee())) {
-            // of two nominees the lower one gives way, unless it has won already
+            // If there are two nominees, the lower-ranked one withdraws, unless it has won already.
             confirmation.withdraw();
             waitFor(lap.nominee(), clampWait(lap.withinNanos()));
         }
     }
 
     /**
-     * Whether a lower nominee was chosen before a term in which this node has voted since. On slow links its campaign is long over when
-     * the lap arrives, and after a split vote all nodes would wait for each other.
+     * Returns whether a lower nominee was chosen before a term in which this node has voted since. On slow links its
+     * campaign is long over when the lap arrives, and after a split vote all nodes would wait for each other.
      */
     private boolean isOvertaken(Nominated lap) {
         return node.settings().staggers()
@@ -393,7 +401,7 @@ public final class RingNominator implements Nominator {
                 if (!lapReturned) {
                     node.explain("lap-lost", "seq", preVote.number());
                 }
-                decide(true);
+                nominateOrGiveUp(true);
             }
             case LateLap.TIMER -> handleLateLap();
             case COORDINATOR -> {
@@ -403,7 +411,7 @@ public final class RingNominator implements Nominator {
                 restart();
             }
             default -> {
-                return forwarder.timerFired(timer);
+                return forwarder.handleTimer(timer);
             }
         }
         return true;
@@ -412,7 +420,7 @@ public final class RingNominator implements Nominator {
     @Override
     public void linkDown(NodeId peer) {
         answeredBy.remove(peer);
-        forwarder.linkDown(peer);
+        forwarder.onLinkDown(peer);
         if (phase == Phase.WAITING && peer.equals(nominee)) {
             restart();
         }

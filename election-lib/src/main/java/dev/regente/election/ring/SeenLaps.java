@@ -28,11 +28,15 @@ final class SeenLaps {
         return true;
     }
 
-    /** Forgets a node whose disk was replaced: its boots start at 1 again, so its laps would seem old. */
+    /**
+     * Forgets a node whose data directory was replaced. Its count of starts begins at 1 again, so its new laps would
+     * otherwise seem old.
+     */
     void forget(NodeId initiator) {
         newest.remove(initiator);
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         state.byNode(
                 "seen",

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Timers with the same period that fire together, so that the heartbeats of many elections travel in one frame. A timer never fires
- * early. It may fire up to an eighth of the period late, until it has joined the main round; from then on it keeps its period
- * exactly. Used on the event loop only.
+ * Timers with the same period that fire together, so that the heartbeats of many elections travel in one frame. Timers
+ * that fire together form a <em>round</em>. A timer never fires early. It may fire up to an eighth of the period late,
+ * until it has joined the main round; from then on it keeps its period exactly. Used on the event loop only.
  */
 final class AlignedTimers {
     private static final int STEPS = 8;
@@ -43,7 +43,7 @@ final class AlignedTimers {
     }
 
     /** Creates a stopped timer. */
-    Timer timer(Runnable action) {
+    Timer createTimer(Runnable action) {
         return new Timer(action);
     }
 
@@ -67,7 +67,7 @@ final class AlignedTimers {
             }
             for (Timer each : List.copyOf(members)) {
                 if (each.round != this) {
-                    // stopped by an earlier timer of this round
+                    // An earlier timer of this round has stopped this timer.
                     continue;
                 }
                 if (each.skipsNextFiring) {
@@ -107,13 +107,13 @@ final class AlignedTimers {
                 main.timer.start(period);
                 join(main);
             } else if (main.isDueBetween(Long.MIN_VALUE, period / STEPS)) {
-                // the next firing of the main round is too early: skip it and fire at the one after it
+                // The next firing of the main round is too early: skip it and fire at the one after it.
                 skipsNextFiring = true;
                 join(main);
             } else if (main.isDueBetween(period, period + period / STEPS)) {
                 join(main);
             } else {
-                join(otherRound());
+                join(findOrCreateOtherRound());
             }
         }
 
@@ -121,7 +121,7 @@ final class AlignedTimers {
          * Returns a round that fires as late as allowed, so that each restart moves the timer closer to the main
          * round.
          */
-        private Round otherRound() {
+        private Round findOrCreateOtherRound() {
             for (Round other : otherRounds) {
                 if (other.isDueBetween(period, period + period / STEPS)) {
                     return other;

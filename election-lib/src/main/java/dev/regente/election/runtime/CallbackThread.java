@@ -18,13 +18,17 @@ import java.util.concurrent.locks.LockSupport;
  * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never
  * the protocol. If the queue grows too long, the node stops. Optional callbacks are dropped much earlier.
  *
- * <p>One object serves all generations of a node. Its thread ends when the node has stopped and the queue is empty, and a new one begins
- * only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be queued and called. Thread-safe.
+ * <p>One object serves a node across all its restarts. Its thread ends when the node has stopped and the queue is
+ * empty, and a new one begins only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be
+ * queued and called. Thread-safe.
  */
 public final class CallbackThread {
     private static final Log LOG = Log.of(CallbackThread.class).queued();
 
-    /** Enough for one failure that queues several callbacks for each election of a node ({@code BundleWriter.MAX_ELECTIONS}). */
+    /**
+     * Enough for one failure that queues several callbacks for each election of a node ({@code
+     * BundleWriter.MAX_ELECTIONS}).
+     */
     private static final int MAX_QUEUED = 262_144;
 
     private static final int MAX_QUEUED_FOR_OPTIONAL = 4_096;
@@ -92,7 +96,7 @@ public final class CallbackThread {
     /**
      * Queues a callback that must not be dropped.
      *
-     * @param name such as {@code onElected}, for the log
+     * @param name the name of the callback in the log, such as {@code onElected}
      */
     public void add(String name, Runnable work) {
         add(new Callback(name, work));
@@ -144,8 +148,9 @@ public final class CallbackThread {
     }
 
     /**
-     * Waits for the callbacks that are queued now, and logs the one that takes too long. Does not wait if that would be a deadlock: the
-     * caller is a callback, or a callback has called {@code System.exit}, which waits for the shutdown hook that closes this node.
+     * Waits for the callbacks that are queued now, and logs the one that takes too long. Does not wait if that would be
+     * a deadlock: the caller is a callback, or a callback has called {@code System.exit}, which waits for the shutdown
+     * hook that closes this node.
      */
     public void awaitQueued() {
         CompletableFuture<Void> done = new CompletableFuture<>();
@@ -164,7 +169,7 @@ public final class CallbackThread {
                     "{} stopped waiting for the application's callbacks to finish: {}",
                     self,
                     describe(),
-                    stuckStackTrace());
+                    captureStuckStackTrace());
         }
     }
 
@@ -174,15 +179,15 @@ public final class CallbackThread {
     }
 
     /** Describes a callback that has run for too long; empty if there is none. */
-    public Optional<String> whyStuck() {
+    public Optional<String> describeIfStuck() {
         return stuckMillis() > Waits.LIMIT_MILLIS ? Optional.of(describe()) : Optional.empty();
     }
 
     /** Logs a callback that has run for too long, once. */
     void logIfStuck() {
-        if (!isReported && whyStuck().isPresent()) {
+        if (!isReported && describeIfStuck().isPresent()) {
             isReported = true;
-            LOG.warn("{}: a callback is stuck: {}", self, describe(), stuckStackTrace());
+            LOG.warn("{}: a callback is stuck: {}", self, describe(), captureStuckStackTrace());
         }
     }
 
@@ -191,7 +196,7 @@ public final class CallbackThread {
                 + " more callbacks are queued behind it";
     }
 
-    Exception stuckStackTrace() {
+    Exception captureStuckStackTrace() {
         Exception where = new Exception("stack trace of the stuck callback");
         where.setStackTrace(stackTrace());
         return where;
@@ -211,7 +216,7 @@ public final class CallbackThread {
         if (Thread.interrupted()) {
             LOG.warn("{}: {} left its thread interrupted", self, running);
         }
-        Callback callback = take();
+        Callback callback = pollOldest();
         if (callback != null) {
             running = callback.name;
             busySinceNanos = NanoClock.nanos();
@@ -233,7 +238,7 @@ public final class CallbackThread {
     }
 
     /** Removes the oldest callback from the queue. Returns null if there is none. */
-    private Callback take() {
+    private Callback pollOldest() {
         if (next == null) {
             Callback older = newest.getAndSet(null);
             while (older != null) {
@@ -267,7 +272,7 @@ public final class CallbackThread {
             SupervisedThread.log(() ->
                     LOG.error("{}: the application's callback {} threw an exception", self, unloggedName, failure));
         } catch (OutOfMemoryError e) {
-            // tried again before the next callback, or after a moment
+            // Logging is retried before the next callback, or after a short delay.
             unloggedFailure = failure;
         }
     }

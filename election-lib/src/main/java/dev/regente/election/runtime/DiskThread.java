@@ -23,8 +23,9 @@ import java.util.function.Supplier;
  * channels. An unexpected error, such as an {@code OutOfMemoryError}, fails the event loop, because it is then unknown
  * which records were written.
  *
- * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is gone, writes are no
- * longer reported at all. Reporting them as failed would make a supervisor restart the node with an empty directory.
+ * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is
+ * gone, writes are no longer reported at all. Reporting them as failed would make a supervisor restart the node with an
+ * empty directory.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);
@@ -57,7 +58,9 @@ final class DiskThread {
     private volatile long runningOperation;
     private long operations;
 
-    /** @param findDeletedFile see {@link NodeLoop.Owner#findDeletedFile} */
+    /**
+     * Creates the thread without starting it. For {@code findDeletedFile}, see {@link NodeLoop.Owner#findDeletedFile}.
+     */
     DiskThread(String name, EventLoop loop, Supplier<Optional<Path>> findDeletedFile) {
         this.findDeletedFile = findDeletedFile;
         this.loop = loop;
@@ -71,7 +74,8 @@ final class DiskThread {
     /**
      * Writes a record.
      *
-     * @param onDone called on the loop: with null when the record is durable, or with the reason why it may not be
+     * @param onDone called on the event loop, with null when the record is durable, or with the reason why the write
+     *     failed
      * @return false if so many writes are queued that the disk counts as broken
      */
     boolean write(Store store, Value record, Consumer<String> onDone) {
@@ -80,21 +84,21 @@ final class DiskThread {
     }
 
     /** Runs a task on the loop after all earlier writes. */
-    void afterWrites(Runnable work) {
+    void runAfterWrites(Runnable work) {
         queue.add(new Write(null, null, failure -> work.run()));
     }
 
-    /** Looks for deleted files soon, also if nothing is written. */
+    /** Schedules a check for deleted files, so that they are noticed even if nothing is written. */
     void checkFiles() {
-        afterWrites(() -> {});
+        runAfterWrites(() -> {});
     }
 
-    /** The file that was found to be deleted; empty if none was. */
+    /** Returns the file that was found to be deleted, or empty if no file is missing. */
     Optional<Path> deletedFile() {
         return deletedFile;
     }
 
-    /** Whether any write has failed. */
+    /** Returns whether any write has failed. */
     boolean hasFailed() {
         return hasFailed;
     }
@@ -149,7 +153,7 @@ final class DiskThread {
             return;
         }
         loop.report(e);
-        // the loop abandons this thread, which must not write anything after the lost records
+        // The loop abandons this thread, which must not write anything after the lost records.
         abandoned = true;
     }
 
@@ -196,7 +200,7 @@ final class DiskThread {
     private static String append(Store file, List<Write> writes) {
         try {
             file.append(writes.stream()
-                    .map(write -> write.store().entry(write.record()))
+                    .map(write -> write.store().toFileEntry(write.record()))
                     .toList());
             return null;
         } catch (StorageException e) {

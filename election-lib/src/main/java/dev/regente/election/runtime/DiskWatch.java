@@ -23,7 +23,10 @@ final class DiskWatch {
     private final long ticksUntilHung;
     private final String hung;
 
-    /** The operation of the disk thread at the last tick, and for how many ticks it has run. A pause of the process adds no ticks. */
+    /**
+     * The operation of the disk thread at the last tick, and for how many ticks it has run. A pause of the process adds
+     * no ticks.
+     */
     private long operation;
 
     private long ticks;
@@ -69,7 +72,8 @@ final class DiskWatch {
         Optional<Path> deleted = disk.deletedFile();
         if (deleted.isPresent()) {
             return "its data directory was deleted, moved or overwritten while it ran (" + deleted.get()
-                    + " is gone). Do not just restart it: with an empty directory it could give tokens twice. Stop it, then put"
+                    + " is gone). Do not just restart it: with an empty directory it could issue the same "
+                    + "fencing token twice. Stop it, then put"
                     + " the directory back or replace the node, as after a lost disk";
         }
         if (!problem.isEmpty() && disk.hasFailed()) {

@@ -6,25 +6,27 @@ import dev.regente.election.protocol.ElectionNotice;
 
 /** Derives the metrics of an election from the events and notices of its kernel. Used on the event loop only. */
 public final class ElectionMeter {
-    /** A timer this late means that the process was paused. On a busy machine timers are only some milliseconds late. */
+    /**
+     * A timer this late means that the process was paused. On a busy machine timers are only some milliseconds late.
+     */
     private static final long PAUSE_NANOS = 50_000_000L;
 
     /** Receives the measurements: see {@code ElectionMetrics}. */
     public interface Listener {
-        /** A leadership was extended {@code slackNanos} before it would have ended. */
-        void leadExtended(long slackNanos);
+        /** Called when a leadership was extended {@code slackNanos} before it would have ended. */
+        void onLeadershipExtended(long slackNanos);
 
-        /** A record became durable {@code nanos} after the kernel asked for it. */
-        void recordDurable(long nanos);
+        /** Called when a record became durable {@code nanos} after the kernel asked for it. */
+        void onRecordDurable(long nanos);
 
-        /** A peer acknowledged a heartbeat {@code nanos} after it was sent. */
-        void echo(int peer, long nanos);
+        /** Called when a peer acknowledged a heartbeat {@code nanos} after it was sent. */
+        void onHeartbeatAcknowledged(int peer, long nanos);
 
-        /** {@code count} heartbeats of a leader did not arrive in time. */
-        void heartbeatsMissed(int leader, long count);
+        /** Called when {@code count} heartbeats of a leader did not arrive in time. */
+        void onHeartbeatsMissed(int leader, long count);
 
-        /** A timer fired {@code nanos} late, so the process was paused. */
-        void paused(long nanos);
+        /** Called when a timer fired {@code nanos} late, which means that the process was paused. */
+        void onProcessPaused(long nanos);
     }
 
     private final Listener listener;
@@ -43,45 +45,48 @@ public final class ElectionMeter {
         this.heartbeatNanos = heartbeatNanos;
     }
 
-    void received(NodeId from, ElectionMessage.Body body, long now) {
+    void onMessageReceived(NodeId from, ElectionMessage.Body body, long now) {
         if (body instanceof ElectionMessage.HeartbeatAck ack) {
-            // an acknowledgement for an earlier process has a time stamp of another clock
+            // Ignore an acknowledgement that was meant for an earlier process, because its timestamp is from another
+            // clock.
             long nanos = now - ack.stampNanos();
             if (ack.term() == leadToken && nanos >= 0) {
-                listener.echo(from.number(), nanos);
+                listener.onHeartbeatAcknowledged(from.number(), nanos);
             }
         } else if (body instanceof ElectionMessage.Heartbeat) {
-            // less than half an interval late does not count as missed
+            // A heartbeat that is less than half an interval late does not count as missed.
             long missed = (now - lastHeartbeatNanos + heartbeatNanos / 2) / heartbeatNanos - 1;
             if (from.equals(leader) && missed > 0) {
-                listener.heartbeatsMissed(from.number(), missed);
+                listener.onHeartbeatsMissed(from.number(), missed);
             }
             leader = from;
             lastHeartbeatNanos = now;
         }
     }
 
-    void published(ElectionNotice notice, long now) {
+    void onNotice(ElectionNotice notice, long now) {
         if (notice instanceof ElectionNotice.LeadUntil lead) {
             long slack = leadUntilNanos - now;
             if (lead.token() == leadToken && lead.untilNanos() - leadUntilNanos > 0 && slack >= 0) {
-                listener.leadExtended(slack);
+                listener.onLeadershipExtended(slack);
             }
             leadToken = lead.token();
             leadUntilNanos = lead.untilNanos();
         }
     }
 
-    /** Counts a pause once, although it delays several timers. */
-    void timerFired(long dueNanos, long now) {
+    /**
+     * Reports a pause of the process if the timer is late. A pause that delays several timers is reported only once.
+     */
+    void onTimerFired(long dueNanos, long now) {
         if (now - dueNanos >= PAUSE_NANOS && !(paused && dueNanos - pausedUntilNanos < 0)) {
             paused = true;
             pausedUntilNanos = now;
-            listener.paused(now - dueNanos);
+            listener.onProcessPaused(now - dueNanos);
         }
     }
 
-    void recordDurable(long askedNanos, long now) {
-        listener.recordDurable(now - askedNanos);
+    void onRecordDurable(long askedNanos, long now) {
+        listener.onRecordDurable(now - askedNanos);
     }
 }

@@ -61,7 +61,7 @@ final class KernelEventQueue {
     }
 
     /** Runs a task while the loop's clock is frozen, so that all kernels see the same time. */
-    void withFrozenClock(Runnable work) {
+    void runWithFrozenClock(Runnable work) {
         freezeClock();
         try {
             work.run();

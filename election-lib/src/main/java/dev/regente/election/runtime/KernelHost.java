@@ -44,8 +44,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     /**
      * Creates the host of a kernel that has not started.
      *
-     * @param channel the number of its channel
-     * @param logName the last part of the name of the logger for its explanations
+     * @param channel the number of the channel on which the kernel's messages travel
+     * @param logName the suffix of the name of the logger that receives the kernel's explanations
      */
     KernelHost(RunningNode node, KernelSetup<M> setup, int channel, String logName) {
         this.node = node;
@@ -62,16 +62,19 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         return setup.name();
     }
 
-    /** Returns the state of each peer's connection: {@code connected}, or in a few words why this kernel cannot reach it. */
-    public Map<NodeId, String> links() {
-        return node.mesh.describe();
+    /**
+     * Returns the state of each peer's connection: {@code connected}, or in a few words why this kernel cannot reach
+     * it.
+     */
+    public Map<NodeId, String> describeLinks() {
+        return node.mesh.describeLinks();
     }
 
     // --- requests
 
     /**
-     * Sends a request to the kernel. {@code ask} is called when its turn comes, and may return null to send nothing. Returns false if
-     * the node has ended, or too many requests wait. Thread-safe.
+     * Sends a request to the kernel. The supplier {@code ask} is called on the event loop, and may return null to send
+     * nothing. Returns false if the node has ended, or too many requests are queued. Thread-safe.
      */
     public boolean request(Supplier<? extends Ask> ask) {
         if (node.ended.isDone() || queuedRequests.get() >= MAX_QUEUED_REQUESTS) {
@@ -110,7 +113,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     private void handle(Event<M> event) {
         ElectionMeter meter = setup.meter();
         if (meter != null && event instanceof Event.Received<M> it && it.message() instanceof ElectionMessage message) {
-            meter.received(it.from(), message.body(), now());
+            meter.onMessageReceived(it.from(), message.body(), now());
         }
         try {
             setup.kernel().on(event, this);
@@ -119,30 +122,30 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         }
     }
 
-    private void timerFired(String timer) {
+    private void onTimerFired(String timer) {
         if (setup.meter() != null) {
-            setup.meter().timerFired(timers.get(timer).dueNanos(), now());
+            setup.meter().onTimerFired(timers.get(timer).dueNanos(), now());
         }
         deliver(new Event.TimerFired<>(timer));
     }
 
-    private void writeFinished(long ticket, long askedNanos, String failure) {
+    private void onWriteFinished(long ticket, long askedNanos, String failure) {
         if (setup.meter() != null && failure == null) {
-            setup.meter().recordDurable(askedNanos, now());
+            setup.meter().onRecordDurable(askedNanos, now());
         }
         deliver(failure == null ? new Event.Durable<>(ticket) : new Event.PersistFailed<>(ticket, failure));
     }
 
-    void linkUp(NodeId peer) {
+    void onLinkUp(NodeId peer) {
         deliver(new Event.LinkUp<>(peer));
     }
 
-    void linkDown(NodeId peer) {
+    void onLinkDown(NodeId peer) {
         deliver(new Event.LinkDown<>(peer));
     }
 
     @Override
-    public void received(NodeId from, byte[] payload) {
+    public void onMessage(NodeId from, byte[] payload) {
         if (node.isCutOff(this, from)) {
             return;
         }
@@ -153,12 +156,12 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
             warnOfMalformed(from, e.getMessage());
             return;
         } catch (RuntimeException e) {
-            // a codec should not throw this, but no bytes from a peer may stop the node
+            // A codec should not throw this, but no bytes from a peer may stop the node.
             warnOfMalformed(from, e.toString());
             return;
         }
         if (message instanceof ElectionMessage election && election.body() instanceof ElectionMessage.Heartbeat beat) {
-            node.watch.heartbeat(from, beat.stampNanos());
+            node.watch.onHeartbeat(from, beat.stampNanos());
         }
         deliver(new Event.Received<>(from, message));
     }
@@ -167,7 +170,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (!warnedOfMalformed) {
             warnedOfMalformed = true;
             LOG.warn(
-                    "{}: dropped a malformed message from {} on channel {}: {}. Further malformed messages are not logged",
+                    "{}: dropped a malformed message from {} on channel {}: {}. Further malformed messages "
+                            + "are not logged",
                     node.self,
                     from,
                     name(),
@@ -192,7 +196,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
             throw new IllegalStateException("a kernel sent a message to itself");
         }
         if (to.equals(LeaseKernel.STORE)) {
-            node.store.send(name(), setup.codec().encode(message), answer -> received(to, answer));
+            node.store.send(name(), setup.codec().encode(message), answer -> onMessage(to, answer));
         } else {
             sendToPeer(to, message);
         }
@@ -223,7 +227,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         long least = Math.max(0, atLeastNanos);
         long spread = Math.max(0, atMostNanos - least);
-        timers.computeIfAbsent(timer, name -> node.loop.timer(() -> timerFired(name)))
+        timers.computeIfAbsent(timer, name -> node.loop.timer(() -> onTimerFired(name)))
                 .start(spread == 0 ? least : least + node.random.nextLong(spread + 1));
     }
 
@@ -235,7 +239,9 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         }
     }
 
-    /** Queues the record for the disk thread. The kernel then gets {@link Event.Durable} or {@link Event.PersistFailed}. */
+    /**
+     * Queues the record for the disk thread. The kernel then gets {@link Event.Durable} or {@link Event.PersistFailed}.
+     */
     @Override
     public long persist(String store, Value record) {
         Store target = setup.stores().get(store);
@@ -244,7 +250,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         }
         long ticket = ++tickets;
         long askedNanos = now();
-        boolean keepsUp = node.disk.write(target, record, failure -> writeFinished(ticket, askedNanos, failure));
+        boolean keepsUp = node.disk.write(target, record, failure -> onWriteFinished(ticket, askedNanos, failure));
         if (!keepsUp) {
             node.fail("the disk is too slow, and more than a million writes are queued");
         }
@@ -258,9 +264,9 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
 
     @Override
     public void publish(Notice notice) {
-        node.watch.published(this, notice);
+        node.watch.onNotice(this, notice);
         if (setup.meter() != null && notice instanceof ElectionNotice it) {
-            setup.meter().published(it, now());
+            setup.meter().onNotice(it, now());
         }
         setup.listener().published(notice, now());
     }

@@ -33,28 +33,28 @@ final class LeaderLog {
     /** The present state of the node. */
     interface View {
         /** Returns the link state of each peer: {@link Mesh#CONNECTED}, or in a few words why it cannot vote. */
-        Map<NodeId, String> links();
+        Map<NodeId, String> describeLinks();
 
         /** Returns why this node cannot vote although it is a voter; null if it can. */
         String nonVotingReason();
 
         /** Describes which wall clocks are wrong, and by how much; empty if none is. */
-        Optional<String> clockProblem();
+        Optional<String> describeClockProblem();
 
         /** Says why the lease store cannot be used; empty if it can, or there is none. */
-        Optional<String> storeProblem();
+        Optional<String> describeStoreProblem();
 
         /** Says why the lease store has not renewed a lease; empty if there is no lease store. */
-        Optional<String> whyNotRenewed();
+        Optional<String> describeRenewalFailure();
 
         /** Says which links or disk are too slow for the settings; empty if none is. */
-        Optional<String> slowness();
+        Optional<String> describeTimingProblem();
 
-        /** Whether this node is a candidate that only waits for the lease of an unknown holder to expire. */
+        /** Returns whether this node is a candidate that only waits for the lease of an unknown holder to expire. */
         boolean waitsForUnknownHolder(String election);
 
         /** Returns the state of an election that has no leader, as {@code Explanation.toSentence} gives it. */
-        String state(String election);
+        String describeState(String election);
     }
 
     private final NodeId self;
@@ -109,15 +109,16 @@ final class LeaderLog {
 
         @Override
         public String toString() {
-            return event + inElections(elections) + (elections.size() == 1 ? " (" + number + ")" : "") + reason + ".";
+            return event + formatElectionNames(elections) + (elections.size() == 1 ? " (" + number + ")" : "") + reason
+                    + ".";
         }
     }
 
     /**
      * Creates a log without elections.
      *
-     * @param driftPpm the permitted drift of a clock in parts per million; a larger difference between two nodes is logged too. 0
-     *     if nothing depends on clocks
+     * @param driftPpm the permitted drift of a clock in parts per million; a larger difference between two nodes is
+     *     logged too. 0 if nothing depends on clocks
      */
     LeaderLog(NodeId self, Roster roster, long driftPpm, View view, Consumer<String> info, Consumer<String> warn) {
         this.self = self;
@@ -169,19 +170,19 @@ final class LeaderLog {
     }
 
     /** Starts to watch an election. Its name is empty if it is the node's only one. */
-    void opened(String election, long now) {
+    void onElectionOpened(String election, long now) {
         leaderlessSince.put(election, now);
     }
 
     /** Logs the last notices of an election that was closed, and stops watching it. */
-    void closed(String election) {
+    void onElectionClosed(String election) {
         flush();
         leaderlessSince.remove(election);
         leaders.remove(election);
     }
 
     /** Queues a notice for {@link #flush}. Returns true if the caller must schedule that call. */
-    boolean add(String election, ElectionNotice notice, long now) {
+    boolean queueNotice(String election, ElectionNotice notice, long now) {
         boolean isLogged = notice instanceof ElectionNotice.Elected
                 || notice instanceof ElectionNotice.Revoked
                 || notice instanceof ElectionNotice.LeaderChanged
@@ -194,7 +195,7 @@ final class LeaderLog {
      * Compares the rate of the leader's clock with this node's. {@code sentNanos} is the leader's time when it sent a
      * heartbeat.
      */
-    void heartbeat(NodeId leader, long sentNanos, long now) {
+    void onHeartbeat(NodeId leader, long sentNanos, long now) {
         if (driftPpm == 0) {
             return;
         }
@@ -202,15 +203,16 @@ final class LeaderLog {
                 .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
                 .recordAndMeasureDriftPpm(sentNanos, now);
         if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
-            warn.accept(": the clock of " + Phrases.node(leader) + " has been running " + percent(Math.abs(slower))
+            warn.accept(": the clock of " + Phrases.node(leader) + " has been running "
+                    + formatPercent(Math.abs(slower))
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
-                    + percent(2 * driftPpm) + " % can briefly cause two leaders. Limit how fast your time service"
+                    + formatPercent(2 * driftPpm) + " % can briefly cause two leaders. Limit how fast your time service"
                     + " corrects the clocks (see docs/library/operations.md).");
         }
     }
 
-    private static String percent(long ppm) {
+    private static String formatPercent(long ppm) {
         return String.format(Locale.ROOT, "%.1f", ppm / PPM_OF_A_PERCENT);
     }
 
@@ -226,7 +228,8 @@ final class LeaderLog {
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
             warn.accept(": the data directory of " + Phrases.node(it.peer())
                     + " may have been restored from an older copy."
-                    + " That node cannot vote" + inElections(List.of(election)) + " until it has heard from all other"
+                    + " That node cannot vote" + formatElectionNames(List.of(election))
+                    + " until it has heard from all other"
                     + " voters, so make sure that they are running.");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
             leaderlessSince.putIfAbsent(election, now);
@@ -244,7 +247,7 @@ final class LeaderLog {
         String general = Phrases.revokeReason(
                 revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
         return switch (revoked.reason()) {
-            case QUORUM_LOST -> view.whyNotRenewed().orElse(general);
+            case QUORUM_LOST -> view.describeRenewalFailure().orElse(general);
             case HANDED_OFF ->
                 findTransferTarget(election)
                         .map(target -> "it transferred leadership to " + Phrases.node(target))
@@ -280,7 +283,7 @@ final class LeaderLog {
         events.clear();
     }
 
-    private static String inElections(List<String> elections) {
+    private static String formatElectionNames(List<String> elections) {
         if (elections.get(0).isEmpty()) {
             return "";
         }
@@ -298,36 +301,36 @@ final class LeaderLog {
         if (isOutside) {
             return;
         }
-        Map<NodeId, String> links = view.links();
+        Map<NodeId, String> links = view.describeLinks();
         String nonVotingReason = view.nonVotingReason();
         List<String> leaderless = leaderlessSince.entrySet().stream()
                 .filter(each -> now - each.getValue() >= WARN_AFTER_NANOS)
                 .map(Map.Entry::getKey)
                 .toList();
-        Optional<String> slowness = view.slowness();
+        Optional<String> slowness = view.describeTimingProblem();
         if (leaderReminder.updateAndCheckDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
-            // the nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns
+            // The nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns.
             boolean waitsForPeers = now - since < MINUTE && countReachable(links) < roster.quorum();
             // A new Kubernetes Lease looks like a deleted one, so the first leader must wait for a whole lease.
             boolean waitsForLease = leaderless.stream().allMatch(view::waitsForUnknownHolder);
             boolean isStarting = !hasKnownLeader && (waitsForPeers || waitsForLease);
             (isStarting ? info : warn)
-                    .accept(" has had no leader" + inElections(leaderless) + " for " + formatDuration(now - since)
-                            + ": " + describeWhyNoLeader(leaderless.get(0)));
+                    .accept(" has had no leader" + formatElectionNames(leaderless) + " for "
+                            + formatDuration(now - since) + ": " + describeWhyNoLeader(leaderless.get(0)));
         }
         if (slownessReminder.updateAndCheckDue(slowness.isPresent(), now)) {
             warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
         }
-        Optional<String> clockProblem = view.clockProblem();
+        Optional<String> clockProblem = view.describeClockProblem();
         if (clockProblem.isEmpty() && wallClockReminder.hasWarned()) {
             info.accept(": the wall clocks of all nodes agree again.");
         }
         if (wallClockReminder.updateAndCheckDue(clockProblem.isPresent(), now)) {
             warn.accept(": " + clockProblem.get() + ". Check the time service (NTP).");
         }
-        Optional<String> storeProblem = view.storeProblem();
+        Optional<String> storeProblem = view.describeStoreProblem();
         if (storeProblem.isEmpty() && storeReminder.hasWarned()) {
             info.accept(": the lease store is available again.");
         }
@@ -362,7 +365,7 @@ final class LeaderLog {
 
     /** Returns the sentences that follow "Node 1 has had no leader for 10 s: ". */
     private String describeWhyNoLeader(String election) {
-        String sentence = view.state(election);
+        String sentence = view.describeState(election);
         String prefix = "No leader: ";
         return sentence.startsWith(prefix) ? sentence.substring(prefix.length()) : sentence;
     }

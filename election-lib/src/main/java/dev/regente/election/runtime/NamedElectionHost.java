@@ -63,7 +63,10 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
         queuedRequests.clear();
     }
 
-    /** Queues requests until the start, which must be the first event of a kernel. Does nothing once the election is closed. */
+    /**
+     * Queues requests until the start, which must be the first event of a kernel. Does nothing once the election is
+     * closed.
+     */
     @Override
     public void requestNow(Ask ask) {
         if (!channel.isOpen(this)) {
@@ -77,8 +80,8 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     }
 
     @Override
-    public Map<NodeId, String> links() {
-        Map<NodeId, String> states = new TreeMap<>(super.links());
+    public Map<NodeId, String> describeLinks() {
+        Map<NodeId, String> states = new TreeMap<>(super.describeLinks());
         states.replaceAll((peer, state) -> node.mesh.isUp(peer) && channel.isOpen(this) && !isLinked(peer)
                 ? "connected, but the election is not open there"
                 : state);
@@ -89,17 +92,17 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
         return linked.contains(peer);
     }
 
-    /** A peer has opened this election too. */
-    void linkUp(NodeId peer, String peerProfile) {
+    /** Called when a connected peer has opened this election too. */
+    void onLinkUp(NodeId peer, String peerProfile) {
         linked.add(peer);
-        setup().listener().connected(peer, peerProfile);
-        linkUp(peer);
+        setup().listener().onPeerConnected(peer, peerProfile);
+        onLinkUp(peer);
     }
 
     @Override
-    void linkDown(NodeId peer) {
+    void onLinkDown(NodeId peer) {
         if (linked.remove(peer)) {
-            super.linkDown(peer);
+            super.onLinkDown(peer);
         }
     }
 
@@ -112,7 +115,8 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
         stopTimer(timer);
         if (atLeastNanos == atMostNanos && atLeastNanos == channel.timers().periodNanos()) {
-            aligned.computeIfAbsent(timer, name -> channel.timers().timer(() -> deliver(new Event.TimerFired<>(name))))
+            aligned.computeIfAbsent(
+                            timer, name -> channel.timers().createTimer(() -> deliver(new Event.TimerFired<>(name))))
                     .start();
         } else {
             super.startTimer(timer, atLeastNanos, atMostNanos);

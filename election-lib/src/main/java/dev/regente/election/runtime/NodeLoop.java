@@ -35,14 +35,14 @@ import java.util.function.Supplier;
  * network share the event loop; the disk and the lease store have a thread each. Thread-safe, except for the methods
  * that must be called on the event loop.
  *
- * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the disk thread,
- * such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once, as in a crash of the process, and its owner
- * may start another one with the same stores.
+ * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the
+ * disk thread, such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once,
+ * as in a crash of the process, and its owner may start another one with the same stores.
  */
 public final class NodeLoop {
     /**
-     * How long a leader that stops keeps its connections open, so that the others can elect a leader before they have to handle
-     * closed connections.
+     * How long a leader that stops keeps its connections open, so that the others can elect a leader before they have
+     * to handle closed connections.
      */
     public static final long LINGER_NANOS = 20_000_000L;
 
@@ -67,17 +67,20 @@ public final class NodeLoop {
      */
     public interface Owner {
 
-        /** The node has failed and does not lead any more. Must allocate nothing. */
-        default void suspend() {}
+        /** Called when the node has failed and must stop leading at once. Must not allocate memory. */
+        default void endLeadershipNow() {}
 
         /**
-         * The node has stopped by itself. Must not block.
+         * Called when the node has stopped by itself. Must not block.
          *
          * @param hasFailed whether the node has failed; otherwise an invariant is broken or a limit is exceeded
          */
         void stopped(String reason, boolean hasFailed);
 
-        /** Returns a file of the data directory that was deleted or replaced; empty if none was. Called on the disk thread. */
+        /**
+         * Returns a file of the data directory that was deleted or replaced; empty if none was. Called on the disk
+         * thread.
+         */
         default Optional<Path> findDeletedFile() {
             return Optional.empty();
         }
@@ -85,7 +88,7 @@ public final class NodeLoop {
         /** Closes the kernels' stores, after the last write. */
         void closeStores();
 
-        /** The node has ended, and queues no more callbacks. The last call; it may block. */
+        /** Called last, when the node has ended and queues no more callbacks. This method may block. */
         void ended(boolean hasFailed);
     }
 
@@ -99,10 +102,12 @@ public final class NodeLoop {
     /**
      * Creates a node that has not started.
      *
-     * @param config the network configuration; its channels are replaced, by one for each kernel and one to compare clocks
-     * @param kernels started in this order
-     * @param sharing one more channel, for elections that are opened and closed while the node runs; null if there are none
-     * @param callbacks watched: the node stops if they are overloaded
+     * @param config the network configuration; its channels are replaced, by one for each kernel and one to compare
+     *     clocks
+     * @param kernels the kernels, in the order in which they are started
+     * @param sharing one more channel, for elections that are opened and closed while the node runs; null if there are
+     *     none
+     * @param callbacks the thread of the application's callbacks; the node stops if its queue grows too long
      * @throws MeshException if the system cannot open a selector
      */
     public NodeLoop(
@@ -122,7 +127,7 @@ public final class NodeLoop {
         channels.add(MEMBERS);
         channels.add(HISTORY);
         channels.add(Parts.CHANNEL);
-        this.config = store.secure(config).withChannels(channels);
+        this.config = store.addSharedKey(config).withChannels(channels);
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());
         } catch (IOException e) {
@@ -147,14 +152,14 @@ public final class NodeLoop {
     }
 
     /**
-     * Logs leaders, and the reason when there is none. Call it before the start.
+     * Turns on the log lines that say who leads, or why there is no leader. Call it before the start.
      *
      * @param needsMajority whether a majority of the voters must confirm a leader
      * @param driftPpm the permitted drift of a clock in parts per million; 0 if nothing depends on clocks
-     * @param tolerance larger differences of wall clocks are logged too
+     * @param tolerance the largest difference between wall clocks that is not logged
      */
-    public void logLeaders(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
-        node.watch.logLeaders(roster, needsMajority, driftPpm, tolerance);
+    public void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
+        node.watch.enableLeaderLog(roster, needsMajority, driftPpm, tolerance);
     }
 
     /** Opens the port, and may block. {@link #start} or {@link #abandon} must follow. */
@@ -191,12 +196,12 @@ public final class NodeLoop {
         markEnded();
     }
 
-    /** Whether the node has not ended. */
+    /** Returns true until the node has ended. */
     public boolean isRunning() {
         return !node.ended.isDone();
     }
 
-    /** Whether the caller runs on the loop. */
+    /** Returns whether the caller runs on the event loop. */
     public boolean inLoop() {
         return loop.inLoop();
     }
@@ -208,7 +213,7 @@ public final class NodeLoop {
 
     /** Returns the host of a kernel that this node was created with. */
     public <M> KernelHost<M> host(KernelSetup<M> kernel) {
-        return node.host(kernel);
+        return node.findHost(kernel);
     }
 
     EventLoop loop() {
@@ -229,26 +234,34 @@ public final class NodeLoop {
     }
 
     /** Returns the connected peers whose version does not support changes of the members. Call it on the event loop. */
-    public List<NodeId> peersWithoutMembershipSupport() {
-        return node.mesh.connectedWithout(MEMBERS);
+    public List<NodeId> findPeersWithoutMembershipSupport() {
+        return node.mesh.findPeersWithoutChannel(MEMBERS);
     }
 
-    /** Whether this connected peer compares the history of the members with its own. On the loop. */
-    public boolean comparesHistory(NodeId peer) {
+    /**
+     * Returns whether the version of this connected peer understands the membership history. Call it on the event loop.
+     */
+    public boolean supportsMembershipHistory(NodeId peer) {
         return node.mesh.hasChannel(peer, HISTORY);
     }
 
-    /** Returns the identity of the disk with which this peer is connected; 0 if it is not connected. On the loop. */
+    /**
+     * Returns the identity of the data directory that this peer uses, or 0 if the peer is not connected. Call it on the
+     * event loop.
+     */
     public long connectedDisk(NodeId peer) {
         return node.mesh.connectedDisk(peer);
     }
 
-    /** Returns the random number of the process that is connected as this peer; 0 if none is. On the loop. */
+    /**
+     * Returns the random number that identifies the peer's process, or 0 if the peer is not connected. Call it on the
+     * event loop.
+     */
     public long connectedSession(NodeId peer) {
         return node.mesh.connectedSession(peer);
     }
 
-    /** Closes all connections, with the messages that are queued on them. New ones follow. On the loop. */
+    /** Closes all connections and drops their queued messages. The node then reconnects. Call it on the event loop. */
     public void reconnect(String reason) {
         node.mesh.closeAllLinks(reason);
     }
@@ -271,8 +284,8 @@ public final class NodeLoop {
     }
 
     /**
-     * Runs a task on the loop, unless its future was completed before. The future is empty if the node ends first. Chain nothing to it:
-     * it completes on the loop.
+     * Runs a task on the loop, unless its future was completed before. The future is empty if the node ends first. Do
+     * not chain actions to the future, because they would run on the event loop.
      */
     public <T> CompletableFuture<Optional<T>> submit(Supplier<T> task) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
@@ -291,7 +304,10 @@ public final class NodeLoop {
         return answer;
     }
 
-    /** Reads state that belongs to the loop. Returns empty if the node is not running or does not answer within a second. */
+    /**
+     * Reads state that belongs to the loop. Returns empty if the node is not running or does not answer within a
+     * second.
+     */
     public <T> Optional<T> query(Supplier<T> state) {
         if (loop.inLoop() && isRunning()) {
             return Optional.of(state.get());
@@ -302,25 +318,28 @@ public final class NodeLoop {
         return answer.join();
     }
 
-    /** Returns the link state of each peer: {@code connected}, or in a few words why not. Empty if the node is not running. */
-    public Map<NodeId, String> links() {
-        return query(node.mesh::describe).orElse(Map.of());
+    /**
+     * Returns the link state of each peer: {@code connected}, or in a few words why not. Empty if the node is not
+     * running.
+     */
+    public Map<NodeId, String> describeLinks() {
+        return query(node.mesh::describeLinks).orElse(Map.of());
     }
 
     /** Returns the time at which this node's certificate expires; empty if it has none. */
-    public Optional<Instant> certificateEnd() {
-        return node.mesh.certificateEnd();
+    public Optional<Instant> certificateExpiry() {
+        return node.mesh.certificateExpiry();
     }
 
     /** Adds to an explanation any problem of the lease store, and a note if no other candidate is connected. */
-    public Explanation explainStore(Explanation state, String election, Map<NodeId, String> links) {
-        return node.store.explain(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
+    public Explanation addStoreDetails(Explanation state, String election, Map<NodeId, String> links) {
+        return node.store.addProblemDetails(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
     }
 
     /**
      * Compares the wall clocks of the cluster at this moment.
      *
-     * @param tolerance differences up to this are normal
+     * @param tolerance the largest difference between two clocks that counts as normal
      */
     public ClockComparison compareClocks(Duration tolerance) {
         return node.watch.compareClocks(tolerance);
@@ -330,8 +349,8 @@ public final class NodeLoop {
      * Describes which measured times are too long for these settings, and which setting to raise; empty if all are
      * short enough. Call it on the event loop.
      */
-    public Optional<String> slowness(ElectionSettings settings, Roster roster) {
-        return node.watch.slowness(settings, roster);
+    public Optional<String> describeTimingProblem(ElectionSettings settings, Roster roster) {
+        return node.watch.describeTimingProblem(settings, roster);
     }
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */
@@ -353,7 +372,7 @@ public final class NodeLoop {
     /**
      * Opens an election on the shared channel.
      *
-     * @param first called on the loop; its requests are the first that the election gets
+     * @param first called on the event loop; the election receives the requests of this task before any others
      */
     public void open(NamedElectionHost election, Runnable first) {
         run(() -> {
@@ -364,7 +383,7 @@ public final class NodeLoop {
         });
     }
 
-    /** Closes an election on the shared channel, if it is open. On the loop. */
+    /** Closes an election on the shared channel, if it is open. Call it on the event loop. */
     public void close(NamedElectionHost election) {
         if (node.isRunning() && node.shared.isOpen(election)) {
             node.shared.close(election);
@@ -374,10 +393,11 @@ public final class NodeLoop {
     // --- the end
 
     /**
-     * Begins a graceful stop: the last requests, their messages, then the connections and the disk. {@link Owner#ended} follows.
+     * Begins a graceful shutdown. The kernels handle their last requests and send their messages, then the connections
+     * and the stores are closed, and finally {@link Owner#ended} is called.
      *
-     * @param last called on the loop before the end; may send requests to kernels
-     * @param lingerNanos how long the connections stay open after that
+     * @param last called on the event loop before the kernels stop; it may send requests to them
+     * @param lingerNanos how long the connections stay open after the kernels have stopped
      */
     public void stop(Runnable last, long lingerNanos) {
         run(() -> {

@@ -6,11 +6,11 @@ import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Ends a node: gracefully, after a broken invariant, or after a failure such as an {@code OutOfMemoryError}. Used on the event loop only. Each method
- * may fail for lack of memory, and continues its work when it is called again.
+ * Ends a node: gracefully, after a broken invariant, or after a failure such as an {@code OutOfMemoryError}. Used on
+ * the event loop only. Each method may fail for lack of memory, and continues its work when it is called again.
  */
 final class NodeShutdown {
-    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.runtime.NodeEnd");
 
     /**
@@ -52,7 +52,7 @@ final class NodeShutdown {
             // Set the reason first, because the calls below may call this method again.
             reason = why;
             node.stop();
-            report();
+            reportStopOnce();
             closeAll();
         }
     }
@@ -69,7 +69,7 @@ final class NodeShutdown {
     /** Ends the node after a failure, as in a crash of the process: its state may be half changed. */
     void handleFailure(Throwable e) {
         // Begin with the steps that need no memory.
-        owner.suspend();
+        owner.endLeadershipNow();
         if (node.isRunning()) {
             node.events.shutDown();
             failure = e;
@@ -78,13 +78,13 @@ final class NodeShutdown {
         if (failure != null && reason == null) {
             reason = "it has failed: " + failure;
         }
-        report();
+        reportStopOnce();
         node.mesh.abandon();
         node.disk.abandon();
         node.store.abandon();
     }
 
-    private void report() {
+    private void reportStopOnce() {
         if (reason != null && !isReported) {
             owner.stopped(reason, failure != null);
             SupervisedThread.log(() -> LOG.error("{} stops: {}", logName, reason, failure));
@@ -106,7 +106,7 @@ final class NodeShutdown {
     /** Closes the stores after the end of the loop, and tells the owner. */
     void finish() {
         if (failure == null) {
-            awaitStore();
+            awaitLeaseStore();
         }
         if (awaitDisk()) {
             owner.closeStores();
@@ -119,12 +119,13 @@ final class NodeShutdown {
      * Waits briefly until the leadership is released in the lease store. If that takes too long, the other nodes must
      * wait until the lease expires.
      */
-    private void awaitStore() {
+    private void awaitLeaseStore() {
         try {
             if (!node.store.awaitStop(STORE_MILLIS)) {
                 node.store.abandon();
                 LOG.warn(
-                        "{}: the lease store did not answer during the shutdown. The next leader may have to wait until the lease expires",
+                        "{}: the lease store did not answer during the shutdown. The next leader may have to wait"
+                                + " until the lease expires",
                         logName);
             }
         } catch (InterruptedException e) {
@@ -142,8 +143,8 @@ final class NodeShutdown {
                 if (!hasWarnedOfDisk) {
                     hasWarnedOfDisk = true;
                     LOG.warn(
-                            "{}: a disk write has not finished within {} ms. The data directory stays locked until the write"
-                                    + " finishes or this process exits",
+                            "{}: a disk write has not finished within {} ms. The data directory stays locked until "
+                                    + "the write" + " finishes or this process exits",
                             logName,
                             Waits.LIMIT_MILLIS);
                 }

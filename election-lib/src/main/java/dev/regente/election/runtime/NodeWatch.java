@@ -38,7 +38,7 @@ final class NodeWatch implements LeaderLog.View {
     private final String logName;
     private final ClockWatch clocks = new ClockWatch();
     private final PeerClocks peerClocks;
-    /** Null if leaders are not logged. */
+    /** The log of leader changes, or null if it is turned off. */
     private LeaderLog leaderLog;
 
     private Duration clockTolerance;
@@ -54,11 +54,13 @@ final class NodeWatch implements LeaderLog.View {
                 NanoClock::nanos,
                 NanoClock::wallMillis,
                 (peer, bytes) -> node.mesh.send(peer, channel, bytes));
-        node.mesh.receive(PeerClocks.CHANNEL, peerClocks);
+        node.mesh.setReceiver(PeerClocks.CHANNEL, peerClocks);
     }
 
-    /** Turns on the log of leaders, and of wall clocks that differ by more than is tolerated. Call it before the start. */
-    void logLeaders(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
+    /**
+     * Turns on the log of leaders, and of wall clocks that differ by more than is tolerated. Call it before the start.
+     */
+    void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
         this.needsMajority = needsMajority;
         clockTolerance = tolerance;
         leaderLog = new LeaderLog(
@@ -72,12 +74,12 @@ final class NodeWatch implements LeaderLog.View {
         }
     }
 
-    void started() {
+    void onStarted() {
         if (leaderLog != null && needsMajority) {
             leaderLog.logWaitingForPeers();
         }
         if (leaderLog != null && node.shared == null) {
-            leaderLog.opened("", node.loop.now());
+            leaderLog.onElectionOpened("", node.loop.now());
         }
     }
 
@@ -95,12 +97,12 @@ final class NodeWatch implements LeaderLog.View {
         }
     }
 
-    void linkUp(NodeId peer) {
-        peerClocks.linkUp(peer);
+    void onLinkUp(NodeId peer) {
+        peerClocks.onLinkUp(peer);
     }
 
-    void linkDown(NodeId peer) {
-        peerClocks.linkDown(peer);
+    void onLinkDown(NodeId peer) {
+        peerClocks.onLinkDown(peer);
     }
 
     // --- clocks
@@ -116,9 +118,9 @@ final class NodeWatch implements LeaderLog.View {
                     gap / 1_000_000,
                     clocks.describeCause());
             if (clocks.maybeSuspended()) {
-                peerClocks.monotonicClockStopped();
+                peerClocks.onMonotonicClockStopped();
             }
-            List.copyOf(node.hosts()).forEach(host -> host.setup().listener().clockStopped(gap));
+            List.copyOf(node.hosts()).forEach(host -> host.setup().listener().onClockStopped(gap));
         }
     }
 
@@ -129,32 +131,34 @@ final class NodeWatch implements LeaderLog.View {
 
     // --- leaders
 
-    /** An election was opened on the shared channel. */
-    void opened(String election) {
+    /** Called when an election was opened on the shared channel. */
+    void onElectionOpened(String election) {
         if (leaderLog != null) {
-            leaderLog.opened(election, node.loop.now());
+            leaderLog.onElectionOpened(election, node.loop.now());
         }
     }
 
-    /** An election was closed on the shared channel, after its last notices. */
-    void closed(String election) {
+    /** Called when an election was closed on the shared channel, after its last notices. */
+    void onElectionClosed(String election) {
         if (leaderLog != null) {
-            leaderLog.closed(election);
+            leaderLog.onElectionClosed(election);
         }
     }
 
-    void published(KernelHost<?> from, Notice notice) {
+    void onNotice(KernelHost<?> from, Notice notice) {
         if (leaderLog != null
                 && notice instanceof ElectionNotice it
-                && leaderLog.add(nameInLog(from), it, node.loop.now())) {
+                && leaderLog.queueNotice(nameInLog(from), it, node.loop.now())) {
             logTimer.start(LOG_AFTER_NANOS);
         }
     }
 
-    /** A heartbeat of a leader has arrived; {@code stampNanos} is the time of sending on the leader's clock. */
-    void heartbeat(NodeId leader, long stampNanos) {
+    /**
+     * Called when a heartbeat of a leader has arrived; {@code stampNanos} is the time of sending on the leader's clock.
+     */
+    void onHeartbeat(NodeId leader, long stampNanos) {
         if (leaderLog != null) {
-            leaderLog.heartbeat(leader, stampNanos, node.loop.now());
+            leaderLog.onHeartbeat(leader, stampNanos, node.loop.now());
         }
     }
 
@@ -163,38 +167,38 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     @Override
-    public Map<NodeId, String> links() {
-        return node.mesh.describe();
+    public Map<NodeId, String> describeLinks() {
+        return node.mesh.describeLinks();
     }
 
     @Override
-    public Optional<String> clockProblem() {
+    public Optional<String> describeClockProblem() {
         return compareClocks(clockTolerance).problem();
     }
 
     @Override
-    public Optional<String> storeProblem() {
-        return Optional.ofNullable(node.store.problem());
+    public Optional<String> describeStoreProblem() {
+        return Optional.ofNullable(node.store.describeProblem());
     }
 
     @Override
-    public Optional<String> whyNotRenewed() {
-        return Optional.ofNullable(node.store.whyNotRenewed());
+    public Optional<String> describeRenewalFailure() {
+        return Optional.ofNullable(node.store.describeRenewalFailure());
     }
 
     @Override
-    public Optional<String> slowness() {
-        // all elections of a node have the same times and voters
+    public Optional<String> describeTimingProblem() {
+        // All elections of a node have the same times and voters.
         return node.hosts().stream()
                 .filter(host -> host.setup().election() != null)
                 .findFirst()
-                .flatMap(host -> host.setup().listener().slowness());
+                .flatMap(host -> host.setup().listener().describeTimingProblem());
     }
 
     /** Compares the round trips and disk writes of this node with the settings of an election by majority. */
-    Optional<String> slowness(ElectionSettings settings, Roster roster) {
+    Optional<String> describeTimingProblem(ElectionSettings settings, Roster roster) {
         long writeNanos = node.disk.recentWriteNanos(RECENT_WRITE_TIMEOUTS * settings.timeoutNanos());
-        return TimingCheck.describe(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
+        return TimingCheck.describeProblem(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
     }
 
     @Override
@@ -219,10 +223,10 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     @Override
-    public String state(String election) {
+    public String describeState(String election) {
         for (KernelHost<?> host : node.hosts()) {
             String state =
-                    nameInLog(host).equals(election) ? host.setup().listener().describe() : "";
+                    nameInLog(host).equals(election) ? host.setup().listener().describeLeaderlessState() : "";
             if (!state.isEmpty()) {
                 return state;
             }

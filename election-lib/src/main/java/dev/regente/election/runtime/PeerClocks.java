@@ -16,11 +16,11 @@ import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Asks the connected peers for their wall clocks, and compares these with the one of this node. Used on the event loop only, except
- * for {@link #compare}.
+ * Asks the connected peers for their wall clocks, and compares them with this node's clock. Used on the event loop
+ * only, except for {@link #compare}.
  *
- * <p>Each reading is stored with this node's monotonic time, and is extrapolated from there. So a change of this node's wall clock
- * shows at once, and the clock of a disconnected peer still counts.
+ * <p>Each reading is stored with this node's monotonic time, and is extrapolated from there. So a change of this node's
+ * wall clock shows at once, and the clock of a disconnected peer still counts.
  */
 final class PeerClocks implements Mesh.Receiver {
     /** The name of the channel. The name of a kernel has no dot. */
@@ -42,11 +42,11 @@ final class PeerClocks implements Mesh.Receiver {
     private final LongSupplier nanos;
     private final LongSupplier wallMillis;
     private final BiConsumer<NodeId, byte[]> send;
-    /** The connected peers, with the time of the last question to each. */
+    /** The connected peers, with the time at which each was last asked for its clock. */
     private final Map<NodeId, Long> asked = new TreeMap<>();
     /** How long the last answer of each connected peer took. */
     private final Map<NodeId, Long> roundTripNanos = new TreeMap<>();
-    /** Replaced at each change, because other threads read it. */
+    /** The latest reading of each peer. The map is replaced at each change, because other threads read it. */
     private volatile Map<NodeId, Reading> readings = Map.of();
 
     /** The wall clock of a peer at a moment of this node's monotonic clock, with the largest possible error. */
@@ -74,11 +74,11 @@ final class PeerClocks implements Mesh.Receiver {
         this.send = send;
     }
 
-    void linkUp(NodeId peer) {
+    void onLinkUp(NodeId peer) {
         requestTime(peer);
     }
 
-    void linkDown(NodeId peer) {
+    void onLinkDown(NodeId peer) {
         asked.remove(peer);
         roundTripNanos.remove(peer);
     }
@@ -116,23 +116,23 @@ final class PeerClocks implements Mesh.Receiver {
      * Discards all readings and asks every peer again. Called when the monotonic clock may have stood still, which
      * invalidates the readings.
      */
-    void monotonicClockStopped() {
+    void onMonotonicClockStopped() {
         readings = Map.of();
         List.copyOf(asked.keySet()).forEach(this::requestTime);
     }
 
     @Override
-    public void received(NodeId peer, byte[] payload) throws MalformedMessage {
+    public void onMessage(NodeId peer, byte[] payload) throws MalformedMessage {
         ByteReader in = new ByteReader(payload);
-        int kind = in.u8();
+        int kind = in.readByte();
         if (kind == ASK) {
-            long stamp = in.signed();
+            long stamp = in.readSigned();
             long wall = wallMillis.getAsLong();
             send.accept(
                     peer, new ByteWriter().u8(ANSWER).signed(stamp).signed(wall).toByteArray());
         } else if (kind == ANSWER) {
-            long stamp = in.signed();
-            long wall = in.signed();
+            long stamp = in.readSigned();
+            long wall = in.readSigned();
             if (wall < -MAX_MILLIS || wall > MAX_MILLIS) {
                 throw new MalformedMessage("a wall clock of " + wall + " ms");
             }
@@ -141,7 +141,7 @@ final class PeerClocks implements Mesh.Receiver {
                 recordAnswer(peer, wall, stamp);
             }
         }
-        // other kinds may come from a newer version
+        // Ignore other kinds of messages, because they may come from a newer version.
     }
 
     /** Stores a peer's answer. The peer read its clock at some time between the request and now. */
@@ -156,7 +156,8 @@ final class PeerClocks implements Mesh.Receiver {
             long moved = Math.abs(reading.wallMillisAt(now) - last.wallMillisAt(now));
             long explained = reading.errorMillis() + last.errorMillisAt(now);
             if (moved <= explained && last.errorMillisAt(now) < reading.errorMillis()) {
-                return; // the last reading is still the better one
+                // Keep the previous reading, because its error is still smaller.
+                return;
             }
             if (moved > CLOCK_STEP_MILLIS + explained) {
                 // Either the peer's clock was set, or this node's monotonic clock stood still. In the second case the
@@ -171,7 +172,7 @@ final class PeerClocks implements Mesh.Receiver {
     /**
      * Compares the clocks at this moment. Thread-safe.
      *
-     * @param tolerance differences up to this are normal
+     * @param tolerance the largest difference between two clocks that counts as normal
      */
     ClockComparison compare(Duration tolerance) {
         Map<NodeId, Reading> known = readings;

@@ -36,7 +36,7 @@ final class Reminder {
         return true;
     }
 
-    /** Whether there was a warning about the last problem. */
+    /** Returns whether a warning was due for the most recent problem. */
     boolean hasWarned() {
         return warnings > 0;
     }

@@ -68,24 +68,24 @@ final class RunningNode implements Mesh.Listener {
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
         this.disk = new DiskThread("regente-" + self + "-disk", loop, deletedFile);
-        this.diskWatch = new DiskWatch(config, disk, this::diskProblem);
+        this.diskWatch = new DiskWatch(config, disk, this::reportDiskProblem);
         this.store = store;
         this.watch = new NodeWatch(this, config);
         this.events = new KernelEventQueue(loop, watch::checkClocks);
         for (KernelSetup<?> kernel : kernels) {
             KernelHost<?> host = new KernelHost<>(this, kernel, hosts.size() + 1, kernel.name());
             hosts.add(host);
-            mesh.receive(kernel.name(), host);
+            mesh.setReceiver(kernel.name(), host);
         }
         this.shared = sharing == null ? null : new SharedChannel(this, hosts.size() + 1, sharing.periodNanos(), config);
         if (shared != null) {
-            mesh.receive(sharing.channel(), shared);
+            mesh.setReceiver(sharing.channel(), shared);
         }
     }
 
     /** Starts the kernels in order. */
     void start() {
-        watch.started();
+        watch.onStarted();
         hosts.forEach(host -> host.start(config.identity()));
     }
 
@@ -118,22 +118,22 @@ final class RunningNode implements Mesh.Listener {
      * @throws IllegalArgumentException if this node was created without it
      */
     @SuppressWarnings("unchecked") // the host was created for this kernel
-    <M> KernelHost<M> host(KernelSetup<M> kernel) {
+    <M> KernelHost<M> findHost(KernelSetup<M> kernel) {
         return (KernelHost<M>) hosts.stream()
                 .filter(host -> host.setup().equals(kernel))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no kernel " + kernel.name()));
     }
 
-    private void diskProblem(String reason) {
-        List.copyOf(hosts()).forEach(host -> host.setup().listener().diskProblem(reason));
+    private void reportDiskProblem(String reason) {
+        List.copyOf(hosts()).forEach(host -> host.setup().listener().onDiskProblem(reason));
     }
 
     // --- the network
 
     @Override
-    public void cloneIsRunning(NodeId toldBy) {
-        List.copyOf(hosts()).forEach(host -> host.setup().listener().cloneIsRunning(toldBy));
+    public void onCloneDetected(NodeId toldBy) {
+        List.copyOf(hosts()).forEach(host -> host.setup().listener().onCloneDetected(toldBy));
     }
 
     /**
@@ -153,9 +153,12 @@ final class RunningNode implements Mesh.Listener {
         return false;
     }
 
-    /** Returns KNOWN if any election has recorded this disk, else UNKNOWN if one has recorded another disk, else FIRST. */
+    /**
+     * Compares the identity of a peer's data directory with the recorded ones. Returns KNOWN if any election has
+     * recorded this identity, UNKNOWN if elections have recorded only other identities, and FIRST if none is recorded.
+     */
     @Override
-    public Mesh.Disk disk(NodeId peer, long identity) {
+    public Mesh.Disk compareDataDirectory(NodeId peer, long identity) {
         Mesh.Disk disk = Mesh.Disk.FIRST;
         for (KernelHost<?> host : hosts()) {
             ElectionKernel election = host.setup().election();
@@ -163,8 +166,8 @@ final class RunningNode implements Mesh.Listener {
             if (known == identity) {
                 return Mesh.Disk.KNOWN;
             }
-            // A node without a disk gets a new negative identity at each start, which does not count as an unknown
-            // disk.
+            // A node without a data directory gets a new negative identity at each start, which does not count as a
+            // replaced directory.
             if (known != 0 && (known > 0 || identity > 0)) {
                 disk = Mesh.Disk.UNKNOWN;
             }
@@ -185,23 +188,23 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
-    public void linkUp(NodeId peer, String profile) {
+    public void onLinkUp(NodeId peer, String profile) {
         if (isRunning()) {
             // Compare clocks first, so that this node knows whether its clock is wrong before the peer's vote can make
             // it the leader.
-            watch.linkUp(peer);
-            hosts.forEach(host -> host.setup().listener().connected(peer, profile));
-            hosts.forEach(host -> host.linkUp(peer));
+            watch.onLinkUp(peer);
+            hosts.forEach(host -> host.setup().listener().onPeerConnected(peer, profile));
+            hosts.forEach(host -> host.onLinkUp(peer));
             if (shared != null) {
-                shared.linkUp(peer);
+                shared.onLinkUp(peer);
             }
         }
     }
 
     @Override
-    public String asked(String question, AdminRequest.Asker asker) {
+    public String answerAdminRequest(String question, AdminRequest.Asker asker) {
         for (KernelHost<?> host : List.copyOf(hosts())) {
-            String answer = isRunning() ? host.setup().listener().asked(question, asker) : "";
+            String answer = isRunning() ? host.setup().listener().answerAdminRequest(question, asker) : "";
             if (!answer.isEmpty()) {
                 return answer;
             }
@@ -210,16 +213,16 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
-    public void linkDown(NodeId peer) {
+    public void onLinkDown(NodeId peer) {
         if (isRunning()) {
             // Tell the kernels first, because a leader may have to be replaced.
             for (KernelHost<?> host : hosts) {
-                host.linkDown(peer);
+                host.onLinkDown(peer);
             }
             if (shared != null) {
-                shared.linkDown(peer);
+                shared.onLinkDown(peer);
             }
-            watch.linkDown(peer);
+            watch.onLinkDown(peer);
         }
     }
 }

@@ -17,8 +17,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Multiplexes many elections over one channel. Each election sees only the peers that have opened it too. All messages to one peer
- * in one turn of the loop share a frame; repeated heartbeats and acknowledgements take a few bytes. Used on the event loop only.
+ * Multiplexes many elections over one channel. Each election sees only the peers that have opened it too. All messages
+ * to one peer in one turn of the loop share a frame; repeated heartbeats and acknowledgements take a few bytes. Used on
+ * the event loop only.
  */
 final class SharedChannel implements Mesh.Receiver {
     private final RunningNode node;
@@ -33,7 +34,7 @@ final class SharedChannel implements Mesh.Receiver {
     /**
      * Creates a channel without elections.
      *
-     * @param channel its number
+     * @param channel the number of the channel
      * @param periodNanos timers with exactly this delay may fire together, up to an eighth of it late
      */
     SharedChannel(RunningNode node, int channel, long periodNanos, MeshConfig config) {
@@ -67,9 +68,9 @@ final class SharedChannel implements Mesh.Receiver {
         usedNumbers.set(number);
         host.setNumber(number);
         elections.put(host.name(), host);
-        node.watch.opened(host.name());
-        node.disk.afterWrites(() -> start(host));
-        node.diskWatch.problem().ifPresent(host.setup().listener()::diskProblem);
+        node.watch.onElectionOpened(host.name());
+        node.disk.runAfterWrites(() -> start(host));
+        node.diskWatch.problem().ifPresent(host.setup().listener()::onDiskProblem);
     }
 
     private void start(NamedElectionHost host) {
@@ -97,7 +98,7 @@ final class SharedChannel implements Mesh.Receiver {
                 scheduleFlush();
             }
         }
-        node.watch.closed(host.name());
+        node.watch.onElectionClosed(host.name());
     }
 
     /** Stops the timers and sends the last messages, when the node stops. */
@@ -108,21 +109,21 @@ final class SharedChannel implements Mesh.Receiver {
 
     // --- the network
 
-    void linkUp(NodeId peer) {
-        // peers may join while the node runs
+    void onLinkUp(NodeId peer) {
+        // Peers may join while the node runs.
         Connection connection = connections.computeIfAbsent(peer, Connection::new);
         connection.reset(true);
         elections.values().stream().filter(NamedElectionHost::isStarted).forEach(connection::announce);
     }
 
-    void linkDown(NodeId peer) {
+    void onLinkDown(NodeId peer) {
         connections.get(peer).reset(false);
-        node.events.withFrozenClock(() -> List.copyOf(elections.values()).forEach(host -> host.linkDown(peer)));
+        node.events.runWithFrozenClock(() -> List.copyOf(elections.values()).forEach(host -> host.onLinkDown(peer)));
     }
 
     /** Handles a frame of a peer. A malformed one ends the connection, because later frames refer to it. */
     @Override
-    public void received(NodeId peer, byte[] payload) throws MalformedMessage {
+    public void onMessage(NodeId peer, byte[] payload) throws MalformedMessage {
         if (!node.isRunning()) {
             return;
         }
@@ -143,7 +144,7 @@ final class SharedChannel implements Mesh.Receiver {
     }
 
     private void runRound(boolean main, Runnable work) {
-        node.events.withFrozenClock(() -> {
+        node.events.runWithFrozenClock(() -> {
             if (main) {
                 long stamp = node.loop.now();
                 connections.values().forEach(connection -> connection.out.beginRound(RoundKind.HEARTBEATS, stamp));
@@ -163,9 +164,9 @@ final class SharedChannel implements Mesh.Receiver {
     private void flush() {
         flushScheduled = false;
         for (Connection connection : connections.values()) {
-            for (byte[] bundle : connection.out.take()) {
+            for (byte[] bundle : connection.out.takeBundles()) {
                 if (connection.up && !node.mesh.send(connection.peer, channel, bundle)) {
-                    // later bundles refer to this one, which was dropped, so the peer could not decode them
+                    // Later bundles refer to this one, which was dropped, so the peer could not decode them.
                     node.mesh.disconnect(connection.peer, "its send queue is full");
                 }
             }
@@ -179,7 +180,7 @@ final class SharedChannel implements Mesh.Receiver {
         private BundleWriter out = new BundleWriter();
         private BundleReader in = new BundleReader();
 
-        /** An election that the peer has opened: its number there, and the peer's profile in it. */
+        /** An election that the peer has opened: its number on the peer, and the peer's role and priority in it. */
         private record Opened(int number, String profile) {}
 
         private final Map<String, Opened> opened = new TreeMap<>();
@@ -208,12 +209,12 @@ final class SharedChannel implements Mesh.Receiver {
             Opened peerElection = opened.get(host.name());
             if (peerElection != null) {
                 byNumber.put(peerElection.number(), host);
-                host.linkUp(peer, peerElection.profile());
+                host.onLinkUp(peer, peerElection.profile());
             }
         }
 
         @Override
-        public void opened(int number, String name, String profile) {
+        public void onElectionOpened(int number, String name, String profile) {
             opened.put(name, new Opened(number, profile));
             NamedElectionHost host = elections.get(name);
             if (host != null && host.isStarted()) {
@@ -222,31 +223,31 @@ final class SharedChannel implements Mesh.Receiver {
         }
 
         @Override
-        public void closed(int number) {
+        public void onElectionClosed(int number) {
             opened.values().removeIf(peerElection -> peerElection.number() == number);
             NamedElectionHost host = byNumber.remove(number);
             if (host != null) {
-                host.linkDown(peer);
+                host.onLinkDown(peer);
             }
         }
 
         @Override
-        public void roundBegan(RoundKind kind, long stampNanos) {
+        public void onRoundBegin(RoundKind kind, long stampNanos) {
             node.events.freezeClock();
             if (kind == RoundKind.HEARTBEATS) {
-                node.watch.heartbeat(peer, stampNanos);
+                node.watch.onHeartbeat(peer, stampNanos);
                 out.beginRound(RoundKind.ACKNOWLEDGEMENTS, stampNanos);
             }
         }
 
         @Override
-        public void roundEnded() {
+        public void onRoundEnd() {
             out.endRound();
             node.events.unfreezeClock();
         }
 
         @Override
-        public void received(int number, ElectionMessage message) {
+        public void onMessage(int number, ElectionMessage message) {
             NamedElectionHost host = byNumber.get(number);
             if (host != null) {
                 host.deliver(new Event.Received<>(peer, message));

@@ -19,10 +19,10 @@ final class TimingCheck {
      * @param roundTripNanos the time in which a majority answers this node
      * @param writeNanos the duration of a recent disk write, which an acknowledgement may have to wait for
      */
-    static Optional<String> describe(ElectionSettings settings, long roundTripNanos, long writeNanos) {
+    static Optional<String> describeProblem(ElectionSettings settings, long roundTripNanos, long writeNanos) {
         long needed = settings.heartbeatNanos() + roundTripNanos + writeNanos;
         boolean exceedsTimeout = needed >= settings.timeoutNanos();
-        boolean exceedsLease = settings.leased() && needed >= settings.leadNanos();
+        boolean exceedsLease = settings.isLeased() && needed >= settings.leadNanos();
         if (!exceedsTimeout && !exceedsLease) {
             return Optional.empty();
         }

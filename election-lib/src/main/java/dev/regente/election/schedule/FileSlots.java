@@ -15,9 +15,15 @@ import java.util.HexFormat;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the slots of jobs in a directory: one small file for each job, which is replaced atomically. */
+/**
+ * Stores the last scheduled run (<em>slot</em>) of each job in a directory. Each job has one small file, which is
+ * replaced atomically.
+ */
 final class FileSlots implements SlotStore {
-    /** The guard is used only as a lock between processes. The real tokens are in the slots. */
+    /**
+     * The token that is passed to the {@code FileGuard}. Its value does not matter, because the guard serves only as a
+     * lock between processes; the real fencing tokens are stored in the jobs' files.
+     */
     private static final long ANY_TOKEN = 1;
 
     private final Path directory;
@@ -28,7 +34,7 @@ final class FileSlots implements SlotStore {
 
     @Override
     public Optional<Slot> read(String job) throws IOException {
-        Path file = file(job);
+        Path file = resolveJobFile(job);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -52,7 +58,7 @@ final class FileSlots implements SlotStore {
             if (!Optional.ofNullable(expected).equals(read(job))) {
                 return false;
             }
-            write(file(job), slot.time() + " " + slot.token() + " " + slot.done() + "\n");
+            write(resolveJobFile(job), slot.time() + " " + slot.token() + " " + slot.done() + "\n");
             return true;
         });
     }
@@ -69,7 +75,7 @@ final class FileSlots implements SlotStore {
     }
 
     /** Returns the job's file. Its name differs from those of all other jobs, even if the file system ignores case. */
-    private Path file(String job) {
+    private Path resolveJobFile(String job) {
         String name = job.matches("[a-z0-9][a-z0-9-]*")
                 ? job
                 : "_" + HexFormat.of().formatHex(job.getBytes(StandardCharsets.UTF_8));

@@ -19,8 +19,9 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the slots of jobs in a database table: a few rows for each job. The table is looked up, and created if it is
- * missing, at the first use of the {@code DataSource}. Its settings are immutable, and it is thread-safe.
+ * Stores the last scheduled run (<em>slot</em>) of each job in a database table, with a few rows for each job. The
+ * table is looked up, and created if it is missing, at the first use of the {@code DataSource}. The settings of a store
+ * are immutable, and the store is thread-safe.
  */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */
@@ -50,7 +51,7 @@ public final class JdbcSlots implements SlotStore {
         this.prefix = prefix;
     }
 
-    /** Returns a store in another table. */
+    /** Returns a copy of this store that uses the table with the given name. */
     public JdbcSlots inTable(String name) {
         return new JdbcSlots(database, name, place, prefix);
     }
@@ -61,7 +62,8 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /**
-     * Returns a store that uses the table in this schema, spelled exactly, if the schema of the connection has none.
+     * Returns a store that falls back to the table in the given schema if the connection's own schema has no such
+     * table. The name of the schema must be spelled exactly as the database stores it.
      */
     public JdbcSlots orInSchema(String schema) {
         return new JdbcSlots(database, table, place.orInSchema(schema), prefix);
@@ -83,7 +85,7 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /** Returns the key of a job's row. A key that is too long for the column is replaced by its hash. */
-    private String key(String job) {
+    private String toRowKey(String job) {
         String key = prefix + job;
         return prefix.isEmpty() || key.length() <= LONGEST_NAME
                 ? key
@@ -97,7 +99,7 @@ public final class JdbcSlots implements SlotStore {
 
     /** Returns the statement that creates the table, for applications that create their tables themselves. */
     public String tableDefinition() {
-        return Tables.slotsDefinition(place.qualify(table));
+        return Tables.formatSlotsDefinition(place.qualify(table));
     }
 
     /** Returns the names of the jobs that were created with this object. */
@@ -105,13 +107,13 @@ public final class JdbcSlots implements SlotStore {
         return localJobs;
     }
 
-    private Table table() throws SQLException {
-        return Tables.find(database, place, table, (name, dialect) -> Tables.slotsDefinition(name));
+    private Table findOrCreateTable() throws SQLException {
+        return Tables.find(database, place, table, (name, dialect) -> Tables.formatSlotsDefinition(name));
     }
 
     @Override
     public Optional<Slot> read(String job) throws SQLException {
-        Table slotsTable = table();
+        Table slotsTable = findOrCreateTable();
         return BorrowedConnection.call(database, connection -> read(connection, slotsTable, job));
     }
 
@@ -121,14 +123,14 @@ public final class JdbcSlots implements SlotStore {
                         connection,
                         "SELECT slot_millis, token, done FROM %s WHERE job = ?",
                         row -> new Slot(Instant.ofEpochMilli(row.getLong(1)), row.getLong(2), row.getInt(3) == 1),
-                        key(job))
+                        toRowKey(job))
                 .stream()
                 .findFirst();
     }
 
     /** Returns the names of this store's rows that have this token. Reads the whole table. */
-    List<String> namesWithToken(long token) throws SQLException {
-        Table slotsTable = table();
+    List<String> findNamesWithToken(long token) throws SQLException {
+        Table slotsTable = findOrCreateTable();
         List<String> keys = BorrowedConnection.call(
                 database,
                 connection -> slotsTable.query(
@@ -141,7 +143,7 @@ public final class JdbcSlots implements SlotStore {
 
     @Override
     public boolean replace(String job, @Nullable Slot expected, Slot slot) throws SQLException {
-        Table slotsTable = table();
+        Table slotsTable = findOrCreateTable();
         return BorrowedConnection.call(
                 database,
                 connection -> expected == null
@@ -152,11 +154,11 @@ public final class JdbcSlots implements SlotStore {
     /**
      * Replaces the last slot and does work in one transaction.
      *
-     * @return false if another node was faster; the work has not begun
+     * @return false if another node has changed the row first, in which case the work was not started
      */
-    boolean replaceWith(String job, Slot expected, Slot slot, Transaction.Work<Boolean, Exception> work)
+    boolean replaceAndRunInTransaction(String job, Slot expected, Slot slot, Transaction.Work<Boolean, Exception> work)
             throws Exception {
-        Table slotsTable = table();
+        Table slotsTable = findOrCreateTable();
         Transaction.Claim claim = new Transaction.Claim() {
             @Override
             public void make(Connection connection) throws SQLException {
@@ -178,28 +180,28 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /** Replaces the last slot in the caller's transaction. */
-    boolean replaceIn(Connection connection, String job, Slot expected, Slot slot) throws SQLException {
-        return update(connection, table(), job, expected, slot);
+    boolean replaceInTransaction(Connection connection, String job, Slot expected, Slot slot) throws SQLException {
+        return update(connection, findOrCreateTable(), job, expected, slot);
     }
 
     /** Adds a row in the caller's transaction. */
-    void insertIn(Connection connection, String job, Slot slot) throws SQLException {
-        insert(connection, table(), job, slot);
+    void insertInTransaction(Connection connection, String job, Slot slot) throws SQLException {
+        insert(connection, findOrCreateTable(), job, slot);
     }
 
     /** Reads a row in the caller's transaction. */
-    Optional<Slot> readIn(Connection connection, String job) throws SQLException {
-        return read(connection, table(), job);
+    Optional<Slot> readInTransaction(Connection connection, String job) throws SQLException {
+        return read(connection, findOrCreateTable(), job);
     }
 
     /** Deletes a row in the caller's transaction. */
-    void deleteIn(Connection connection, String job) throws SQLException {
-        table().update(connection, "DELETE FROM %s WHERE job = ?", key(job));
+    void deleteInTransaction(Connection connection, String job) throws SQLException {
+        findOrCreateTable().update(connection, "DELETE FROM %s WHERE job = ?", toRowKey(job));
     }
 
     void delete(String job) throws SQLException {
         BorrowedConnection.call(database, connection -> {
-            deleteIn(connection, job);
+            deleteInTransaction(connection, job);
             return true;
         });
     }
@@ -213,11 +215,11 @@ public final class JdbcSlots implements SlotStore {
                 slot.time().toEpochMilli(),
                 slot.token(),
                 slot.done() ? 1 : 0,
-                key(job),
+                toRowKey(job),
                 expected.time().toEpochMilli(),
                 expected.token(),
                 expected.done() ? 1 : 0);
-        // MySQL's driver with useAffectedRows does not count a row that had these values already
+        // MySQL's driver with useAffectedRows does not count a row that had these values already.
         return changed == 1
                 || (slot.equals(expected)
                         && read(connection, slotsTable, job)
@@ -234,7 +236,7 @@ public final class JdbcSlots implements SlotStore {
                             slot.time().toEpochMilli(),
                             slot.token(),
                             slot.done() ? 1 : 0,
-                            key(job));
+                            toRowKey(job));
         } catch (SQLException e) {
             // Unless the error is a duplicate key, an equal row may be the one that this statement wrote.
             boolean isDuplicate = e.getSQLState() == null || e.getSQLState().startsWith("23");

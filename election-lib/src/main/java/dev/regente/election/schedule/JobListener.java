@@ -13,7 +13,7 @@ public interface JobListener {
     default void added(String job) {}
 
     /**
-     * Called when the work of a slot has ended.
+     * Called when the work of a scheduled run (<em>slot</em>) has ended.
      *
      * @param slot when the job was due
      * @param time how long the work took
@@ -22,9 +22,10 @@ public interface JobListener {
     default void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {}
 
     /**
-     * Called when slots will never run: too many passed without a leader to catch up, or their work was interrupted.
+     * Called when scheduled runs will never happen, either because too many passed while there was no leader or because
+     * their work was interrupted.
      *
-     * @param count 1 or more; of very many slots, only the first 10,000 are counted
+     * @param count the number of missed runs, at least 1; counting stops at 10,000
      */
     default void missed(String job, int count) {}
 
@@ -32,7 +33,7 @@ public interface JobListener {
      * Called when the number of {@linkplain ScheduledJob#overdueSlots overdue slots} changes, on nodes that have the
      * job and do not lead.
      *
-     * @param count 0 when the job runs again
+     * @param count the number of overdue runs, which is 0 once the job runs again
      */
     default void overdue(String job, int count) {}
 }

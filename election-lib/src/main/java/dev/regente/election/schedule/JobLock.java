@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
  * lock.run(election::isLeader, outbox::send);            // on every node, again and again
  * }</pre>
  *
- * <p>The lock does not replace fencing: it expires if its holder is {@linkplain #silenceLimit silent} for too long,
- * even if that node is only paused. Thread-safe.
+ * <p>The lock does not replace fencing: it expires if its holder sends no heartbeat for longer than the {@linkplain
+ * #silenceLimit timeout}, even if that node is only paused. Thread-safe.
  */
 public final class JobLock {
     private static final Log LOG = Log.of(JobLock.class);
@@ -38,7 +38,8 @@ public final class JobLock {
     /**
      * Creates a lock.
      *
-     * @param name the same on all nodes, and unique in this store; 1 to 100 characters
+     * @param name the name of the lock, of 1 to 100 characters; it must be the same on all nodes and unique in the
+     *     store
      * @param slots the store of the lock. Unless it {@linkplain SlotStore#keepsRunsApart supports the lock}, only runs
      *     on the same node exclude each other
      */
@@ -55,8 +56,8 @@ public final class JobLock {
     /**
      * Blocks until no other run is in progress, and does the work on this thread.
      *
-     * @param mayRun checked while waiting, and again just before the work
-     * @return false if the condition was false; the work has not begun
+     * @param mayRun the condition for running, which is checked while waiting and again just before the work starts
+     * @return false if {@code mayRun} returned false, in which case the work was not started
      * @throws SQLException if a database store fails; the work has not begun
      * @throws IOException if another kind of store fails; the work has not begun
      */
@@ -80,8 +81,9 @@ public final class JobLock {
     }
 
     /**
-     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To notice a silent
-     * node, call it again about once a second: one call counts for at most a third of the silence limit.
+     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To take over the lock
+     * from a node that has stopped sending heartbeats, call this method about once a second, because the time between
+     * two calls counts for at most a third of the {@linkplain #silenceLimit heartbeat timeout}.
      *
      * @return false if another run is in progress; the work has not begun
      * @throws SQLException if a database store fails; the work has not begun

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the events of a job to the log, to its listener and to health checks, and asks the election for a larger
- * token when the job needs one. Used by one thread at a time.
+ * fencing token when the job needs one. A <em>slot</em> is one scheduled run of the job. Used by one thread at a time.
  */
 final class JobReports implements JobNotices {
     private static final Log LOG = Log.of(ScheduledJob.class);
@@ -70,7 +70,7 @@ final class JobReports implements JobNotices {
 
     /** Returns why no slot can run now, or null. Thread-safe. */
     @Nullable
-    String trouble() {
+    String blockingProblem() {
         return trouble;
     }
 
@@ -79,7 +79,7 @@ final class JobReports implements JobNotices {
      *
      * @param isLogged whether the caller has logged the reason already
      */
-    void setTrouble(@Nullable String newTrouble, boolean isLogged) {
+    void setBlockingProblem(@Nullable String newTrouble, boolean isLogged) {
         if (newTrouble != null && !isLogged && !newTrouble.equals(trouble)) {
             LOG.warn("{}: {}", job, newTrouble);
         }
@@ -126,7 +126,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void waitingForLock(long limitMillis) {
+    public void onWaitingForLock(long limitMillis) {
         LOG.info(
                 "{}: waiting for a run on another node to end. If that node sends no heartbeat for {} ms,"
                         + " this node takes over",
@@ -135,7 +135,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void tookOverLock(long silentMillis) {
+    public void onLockTakenOver(long silentMillis) {
         LOG.warn(
                 "{}: taking over the job's lock, because the node that was running the job has sent no"
                         + " heartbeat for {} ms and is presumed dead",
@@ -144,7 +144,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void foundOpenSlot(Run open, boolean isRepeated) {
+    public void onUnfinishedRunFound(Run open, boolean isRepeated) {
         LOG.warn(
                 "{}: the run scheduled for {} was started by the leader with token {} but never finished."
                         + " It is now {}",
@@ -155,7 +155,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void endedLate(Run run) {
+    public void onRunEndedLate(Run run) {
         LOG.warn(
                 "{}: the run scheduled for {} ended after a newer leader had taken over, so it may have"
                         + " overlapped with that leader's runs",
@@ -164,25 +164,26 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void missed(int count) {
+    public void onRunsMissed(int count) {
         notifyListener(it -> it.missed(job, count));
     }
 
     @Override
-    public void dropped(Instant first, Instant next, int count) {
+    public void onRunsDropped(Instant first, Instant next, int count) {
         LOG.warn(
-                "{}: {}{} scheduled run(s) did not happen and are dropped, from {} until before {}. No leader was free to run them in"
+                "{}: {}{} scheduled run(s) did not happen and are dropped, from {} until before {}. No "
+                        + "leader was free to run them in"
                         + " time, and only the newest are caught up; raise catchUp if you need them all",
                 job,
                 count < DueSlots.MAX_COUNTED ? "" : "at least ",
                 count,
                 first,
                 next);
-        missed(count);
+        onRunsMissed(count);
     }
 
     @Override
-    public void lostToScheduleChange(Instant lastSlot, Instant deployed, int count) {
+    public void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {
         LOG.warn(
                 "{}: its schedule has changed, so runs that were due between its last run ({}) and the"
                         + " deployment ({}) will not happen. The new schedule has {} run(s) in that period. If"
@@ -192,12 +193,12 @@ final class JobReports implements JobNotices {
                 deployed,
                 count);
         if (count > 0) {
-            missed(count);
+            onRunsMissed(count);
         }
     }
 
     @Override
-    public void needsTokenAbove(long stored, long own) {
+    public void onLargerTokenNeeded(long stored, long own) {
         trouble =
                 "the job's last run has the fencing token " + stored + ", but this leader has the smaller token " + own
                         + ". This happens when all nodes restart without their data directories, or the job moves"
@@ -221,7 +222,7 @@ final class JobReports implements JobNotices {
      */
     void warnIfRenamed(JobRows rows) {
         try {
-            Map<String, Instant> others = rows.findOtherJobsWithSchedule(fingerprintOf(schedule));
+            Map<String, Instant> others = rows.findOtherJobsWithSchedule(computeFingerprint(schedule));
             if (!others.isEmpty()) {
                 LOG.warn(
                         "{} is a new job with the same schedule as these earlier jobs (with their last runs): {}."
@@ -258,22 +259,23 @@ final class JobReports implements JobNotices {
      * release, and needs no warning.
      */
     @Override
-    public void scheduleDiffers(long fingerprint) {
-        if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == fingerprintOf(schedule)) {
+    public void onScheduleMismatch(long fingerprint) {
+        if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == computeFingerprint(schedule)) {
             return;
         }
         comparedFingerprint = fingerprint;
         Set<List<ZoneOffset>> tried = new HashSet<>();
         Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
-        names.add("+00:00"); // sorts first; UTC is the usual zone of a container
+        // UTC is the usual zone of a container, and this name for it sorts first.
+        names.add("+00:00");
         for (String name : names) {
             ZoneId zone = ZoneId.of(name).normalized();
-            // Skip a zone that has the same weekly offsets as an earlier one in 2001 to 2004, which the fingerprint
-            // covers.
+            // The fingerprint samples the years 2001 to 2004. Skip a zone whose offsets in each week of those years
+            // equal those of a zone that was tried already.
             List<ZoneOffset> offsets = LongStream.range(1617, 1828)
                     .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
                     .toList();
-            if (tried.add(offsets) && fingerprintOf(schedule.inDefaultZone(zone)) == fingerprint) {
+            if (tried.add(offsets) && computeFingerprint(schedule.inDefaultZone(zone)) == fingerprint) {
                 LOG.warn(
                         "{}: this instance uses the time zone {}, but the last leader used {} or an equivalent,"
                                 + " so they run the job at different times. When the leader changes, the job can run twice"
@@ -287,7 +289,7 @@ final class JobReports implements JobNotices {
         }
     }
 
-    private static long fingerprintOf(Schedule schedule) {
-        return new DueSlots(schedule::next).fingerprint();
+    private static long computeFingerprint(Schedule schedule) {
+        return new DueSlots(schedule::next).computeFingerprint();
     }
 }

@@ -17,9 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot};
- * this class names each kind of row and maps it to those columns. Names and mapping are a released format, and must not
- * change. Thread-safe.
+ * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot} (a
+ * scheduled run); this class names each kind of row and maps it to those columns. Names and mapping are a released
+ * format, and must not change. Thread-safe.
  */
 final class JobRows {
     private static final String SCHEDULE = "/schedule";
@@ -48,7 +48,7 @@ final class JobRows {
         return job;
     }
 
-    boolean keepsRunsApart() {
+    boolean supportsRunLock() {
         return store.keepsRunsApart();
     }
 
@@ -60,19 +60,19 @@ final class JobRows {
         return formerName != null;
     }
 
-    String name(RowKey key) {
+    String toRowName(RowKey key) {
         return switch (key.kind()) {
             case LAST -> job;
             case LAST_UNDER_FORMER_NAME -> formerName;
-            case LAST_IN_GAP -> withSuffix("/gap" + key.gap());
-            case GAP_END -> withSuffix("/gap" + key.gap() + "-end");
-            case SCHEDULE -> withSuffix(SCHEDULE);
-            case LOCK -> withSuffix("/running");
+            case LAST_IN_GAP -> appendSuffix("/gap" + key.gap());
+            case GAP_END -> appendSuffix("/gap" + key.gap() + "-end");
+            case SCHEDULE -> appendSuffix(SCHEDULE);
+            case LOCK -> appendSuffix("/running");
         };
     }
 
     /** Appends a suffix to the job's name. A result that would be too long is shortened, and a hash keeps it unique. */
-    private String withSuffix(String suffix) {
+    private String appendSuffix(String suffix) {
         if (job.length() + suffix.length() <= SlotStore.LONGEST_NAME) {
             return job + suffix;
         }
@@ -109,14 +109,14 @@ final class JobRows {
 
     @Nullable
     Row read(RowKey key) throws IOException, SQLException {
-        return store.read(name(key)).map(slot -> decode(key, slot)).orElse(null);
+        return store.read(toRowName(key)).map(slot -> decode(key, slot)).orElse(null);
     }
 
     boolean replace(RowKey key, @Nullable Row expected, Row next) throws IOException, SQLException {
-        return store.replace(name(key), expected == null ? null : encode(expected), encode(next));
+        return store.replace(toRowName(key), expected == null ? null : encode(expected), encode(next));
     }
 
-    /** Carries out a read or a write of a kernel, and gives it the answer. */
+    /** Performs the read or write that a kernel has requested, and passes the result to the step's callback. */
     void perform(Step step) throws IOException, SQLException {
         if (step instanceof Step.Read read) {
             read.answer().accept(read(read.key()));
@@ -132,8 +132,8 @@ final class JobRows {
     Map<String, Instant> findOtherJobsWithSchedule(long fingerprint) throws IOException, SQLException {
         Map<String, Instant> others = new TreeMap<>();
         if (store instanceof JdbcSlots database) {
-            for (String row : database.namesWithToken(fingerprint)) {
-                if (row.endsWith(SCHEDULE) && !row.equals(name(RowKey.SCHEDULE))) {
+            for (String row : database.findNamesWithToken(fingerprint)) {
+                if (row.endsWith(SCHEDULE) && !row.equals(toRowName(RowKey.SCHEDULE))) {
                     String other = row.substring(0, row.length() - SCHEDULE.length());
                     store.read(other)
                             .filter(last ->
@@ -146,10 +146,10 @@ final class JobRows {
     }
 
     /**
-     * Returns the last slot that was claimed. If the given time lies in a gap, returns the last slot claimed in that
-     * gap.
+     * Reads the last scheduled run that was claimed. If {@code now} lies in a gap (a range of runs that a leader
+     * skipped because its clock was ahead), returns the last run that was claimed within that range.
      */
-    Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
+    Optional<Instant> readLastSlotAt(Instant now) throws IOException, SQLException {
         Run last = (Run) read(RowKey.LAST);
         for (int gap = 0; gap < RowKey.GAPS && last != null && last.slot().isAfter(now); gap++) {
             if (read(RowKey.gapEnd(gap)) instanceof GapEnd end

@@ -38,10 +38,10 @@ final class LockHost {
         this.rows = rows;
         this.afterHeartbeat = afterHeartbeat;
         // A custom store may not expect additional rows or calls from a second thread, so it must opt in to the lock.
-        this.kernel = new RunLock(holder, rows.keepsRunsApart(), reports, Set.of());
+        this.kernel = new RunLock(holder, rows.supportsRunLock(), reports, Set.of());
     }
 
-    static long millis() {
+    static long monotonicMillis() {
         return TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos());
     }
 
@@ -66,42 +66,42 @@ final class LockHost {
 
     /** Takes the lock. Returns false if another node's run is in progress. */
     boolean acquire() throws IOException, SQLException {
-        drive(() -> kernel.isHeld() ? null : kernel.acquire(limitMillis(), millis()));
+        performSteps(() -> kernel.isHeld() ? null : kernel.acquire(limitMillis(), monotonicMillis()));
         return kernel.isHeld();
     }
 
     /** Releases the lock. If this throws, the caller should try again later. */
     void release() throws IOException, SQLException {
         abandon();
-        drive(kernel::release);
+        performSteps(kernel::release);
     }
 
-    private void drive(Supplier<@Nullable Step> steps) throws IOException, SQLException {
+    private void performSteps(Supplier<@Nullable Step> steps) throws IOException, SQLException {
         try {
             for (Step step; (step = steps.get()) != null; ) {
                 rows.perform(step);
             }
-            adjustHeartbeats();
+            startOrStopHeartbeats();
         } catch (IOException | SQLException e) {
-            kernel.storeFailed();
+            kernel.onStoreFailure();
             throw e;
         }
     }
 
-    /**
-     * Reads the lock's row, and returns whether another node holds the lock and has not yet been silent for its limit.
-     */
+    /** Reads the lock's row, and returns whether another node holds the lock and its heartbeats have not timed out. */
     boolean observeOtherRun() throws IOException, SQLException {
-        return rows.keepsRunsApart() && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), millis());
+        return rows.supportsRunLock()
+                && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), monotonicMillis());
     }
 
+    /** Stops the heartbeats without releasing the lock in the store. */
     void abandon() {
         kernel.abandon();
-        adjustHeartbeats();
+        startOrStopHeartbeats();
     }
 
-    /** Begins or ends the heartbeats, as the kernel needs them. */
-    void adjustHeartbeats() {
+    /** Starts the heartbeat thread while the lock is held, and stops the thread otherwise. */
+    void startOrStopHeartbeats() {
         if (kernel.needsHeartbeats() && heartbeatStop == null) {
             CountDownLatch stop = new CountDownLatch(1);
             Thread thread = new Thread(() -> sendHeartbeats(stop), "regente-job-" + rows.job());
@@ -130,7 +130,7 @@ final class LockHost {
     private boolean sendHeartbeat() {
         try {
             Lock stored = (Lock) rows.read(RowKey.LOCK);
-            Lock next = kernel.heartbeat(stored);
+            Lock next = kernel.createHeartbeatRow(stored);
             if (next != null) {
                 rows.replace(RowKey.LOCK, stored, next);
             } else if (stored == null || stored.holder() != holder) {

@@ -65,12 +65,12 @@ public final class OpenSlot {
             @Override
             public void make(Connection watched) throws SQLException {
                 attemptRow = name;
-                store.insertIn(watched, name, new SlotStore.Slot(time(), 0, false));
+                store.insertInTransaction(watched, name, new SlotStore.Slot(time(), 0, false));
             }
 
             @Override
             public boolean holds(Connection watched) throws SQLException {
-                return store.readIn(watched, name).isPresent();
+                return store.readInTransaction(watched, name).isPresent();
             }
         });
     }
@@ -79,8 +79,8 @@ public final class OpenSlot {
      * Checks after a rollback that the transaction has left nothing behind. Call it before you begin another attempt,
      * while you hold no connection.
      *
-     * @throws SQLException if that cannot be checked, or if a statement such as {@code TRUNCATE} has committed a part
-     *     of the transaction: do not begin again
+     * @throws SQLException if the database cannot be queried, or if a statement such as {@code TRUNCATE} has committed
+     *     a part of the transaction; the caller must then not begin another attempt
      */
     public void checkRolledBack() throws SQLException {
         if (!hasPartialCommit && attemptRow != null && store.read(attemptRow).isPresent()) {
@@ -101,25 +101,25 @@ public final class OpenSlot {
         try {
             checkRolledBack();
         } catch (SQLException e) {
-            // The database did not answer, or the check has just set the flag.
+            // Either the database did not answer, or checkRolledBack has just set hasPartialCommit.
         }
         return hasPartialCommit;
     }
 
     /**
-     * Marks the slot as done in the transaction of this connection, directly before its commit. The transaction then
-     * locks the row of the slot; so PostgreSQL, MySQL and MariaDB are told to end it if it now stays idle for the
-     * silence limit of the job.
+     * Marks this run as done in the transaction of the given connection. Call it directly before the commit. The
+     * transaction then holds a lock on the job's row, so PostgreSQL, MySQL and MariaDB are told to abort the
+     * transaction if it stays idle for longer than the job's {@linkplain ScheduledJob#silenceLimit heartbeat timeout}.
      *
-     * @throws SQLException also if another node has taken the slot: roll back
+     * @throws SQLException if the database fails or another node has taken over the run; the caller must then roll back
      */
     public void markDone(Connection connection) throws SQLException {
         checkTransaction.run(connection);
         if (attemptRow != null) {
-            store.deleteIn(connection, attemptRow);
+            store.deleteInTransaction(connection, attemptRow);
         }
         endIdleLimit = IdleLimit.set(connection, idleLimit);
-        if (!store.replaceIn(connection, row, JobRows.encode(run), JobRows.encode(run.asDone()))) {
+        if (!store.replaceInTransaction(connection, row, JobRows.encode(run), JobRows.encode(run.asDone()))) {
             isLost = true;
             throw new SQLException("another instance has taken over the run of " + row + " scheduled for " + time()
                     + ", so this attempt is rolled back");

@@ -11,9 +11,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a follower count the slots of a job that no node has run in time. The leader cannot always report them, because
- * it may be an instance that does not have this job. Reads the store once at the start, and then only when a slot
- * should have been claimed. Used by one thread at a time.
+ * Lets a follower count the scheduled runs (<em>slots</em>) of a job that no node has run in time. The leader cannot
+ * always report them, because it may be an instance that does not have this job. Reads the store once at the start, and
+ * then only when a slot should have been claimed. Used by one thread at a time.
  */
 final class OverdueSlots {
     private static final Log LOG = Log.of(ScheduledJob.class);
@@ -31,7 +31,7 @@ final class OverdueSlots {
     private final boolean countsDuringRuns;
     /** The time of the last read; null before the first. */
     private @Nullable Instant readAt;
-    /** No slot is overdue before this. */
+    /** No slot is overdue before this time. */
     private Instant quietUntil = Instant.MIN;
 
     private volatile int count;
@@ -72,10 +72,10 @@ final class OverdueSlots {
         readAt = now;
         try {
             if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
-                reports.scheduleDiffers(stored.fingerprint());
+                reports.onScheduleMismatch(stored.fingerprint());
             }
             // Slots from before this job's creation may belong to another schedule or a former name.
-            Instant from = rows.lastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
+            Instant from = rows.readLastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
             Instant next = slots.next(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
             int late = slots.countBetween(from, now.minus(GRACE));
@@ -91,7 +91,7 @@ final class OverdueSlots {
             }
             setCount(overdue);
         } catch (IOException | SQLException e) {
-            lock.kernel().storeFailed();
+            lock.kernel().onStoreFailure();
             LOG.debug("{}: could not read the job's last run from the store", rows.job(), e);
         }
     }

@@ -20,7 +20,8 @@ public interface Schedule {
 
     /**
      * Returns this schedule as it is on a node with another default time zone. A schedule that depends on the default
-     * zone overrides this, so that its job warns of nodes whose zones give different slots.
+     * zone overrides this, so that the job can warn if the nodes have different zones and would run it at different
+     * times.
      */
     default Schedule inDefaultZone(ZoneId zone) {
         return this;
@@ -30,7 +31,7 @@ public interface Schedule {
      * Returns a schedule with a fixed period, counted from midnight UTC of 1 January 1970:
      * {@code every(Duration.ofDays(1))} is each midnight UTC.
      *
-     * @param period at least a millisecond
+     * @param period the time between two runs, at least a millisecond
      */
     static Schedule every(Duration period) {
         return every(period, Duration.ZERO);

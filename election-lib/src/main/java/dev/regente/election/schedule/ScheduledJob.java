@@ -40,18 +40,18 @@ import org.jspecify.annotations.Nullable;
  * deployment.
  *
  * <p>With the built-in stores, a run begins only when the previous one has ended, even if that runs on a former leader,
- * or when its node has been {@linkplain #silenceLimit silent} for too long.
+ * or when the node of the previous run has sent no heartbeat for longer than the {@linkplain #silenceLimit timeout}.
  *
- * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. It logs this, and
- * skips the slot or {@linkplain #repeatsInterrupted repeats} it. Writes to the database of the slots are committed
- * exactly once if the job is created by {@link #exactlyOnce} or {@link #inTransaction}.
+ * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. The new leader logs
+ * this, and skips the slot or {@linkplain #repeatsInterrupted repeats} it. Writes to the database that stores the slots
+ * are committed exactly once if the job is created by {@link #exactlyOnce} or {@link #inTransaction}.
  *
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
     /**
-     * After this time an exactly-once job interrupts its catching up until the next poll, so that other tasks can use
-     * the thread.
+     * An exactly-once job that is catching up on missed runs pauses after this time until the next poll, so that other
+     * tasks can use the thread.
      */
     private static final long LONGEST_CATCH_UP_MILLIS = 5_000;
 
@@ -81,8 +81,8 @@ public final class ScheduledJob {
     private volatile @Nullable Running lastOverrun;
 
     private record Running(Instant slot, long beganMillis) {
-        long millis() {
-            return LockHost.millis() - beganMillis;
+        long elapsedMillis() {
+            return LockHost.monotonicMillis() - beganMillis;
         }
     }
 
@@ -93,7 +93,7 @@ public final class ScheduledJob {
          * Does the work. An exception is logged, and the slot counts as done.
          *
          * @param slot when the job was due
-         * @param token the fencing token, for every write
+         * @param token the fencing token, which the work should pass with every write
          */
         void run(Instant slot, long token) throws Exception;
     }
@@ -137,17 +137,18 @@ public final class ScheduledJob {
     /**
      * Creates a job.
      *
-     * @param name the same on all nodes, and unique in this store; 1 to 100 characters
+     * @param name the name of the job, of 1 to 100 characters; it must be the same on all nodes and unique in the store
      */
     public static ScheduledJob of(String name, Schedule schedule, SlotStore slots, Work work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.plain(work), Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWork.createPlain(work), Clock.systemUTC());
     }
 
     /**
-     * Creates a job whose work writes to the database of the slots, in the same transaction: it is done exactly once.
+     * Creates a job whose work writes to the database that stores the slots. The work runs in the transaction that
+     * claims its slot, so its writes are committed exactly once.
      */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.inTransaction(slots, work), Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWork.createInTransaction(slots, work), Clock.systemUTC());
     }
 
     /**
@@ -160,7 +161,7 @@ public final class ScheduledJob {
      * object runs no further slot, and {@link #whyNotRunning} says why.
      */
     public static ScheduledJob exactlyOnce(String name, Schedule schedule, JdbcSlots slots, CommittingWork work) {
-        return new ScheduledJob(name, schedule, slots, SlotWork.exactlyOnce(slots, work), Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWork.createExactlyOnce(slots, work), Clock.systemUTC());
     }
 
     /**
@@ -186,7 +187,10 @@ public final class ScheduledJob {
         return this;
     }
 
-    /** Sets how many of the slots that passed without a leader are run later, the newest ones; default 1. */
+    /**
+     * Sets how many of the runs that were missed while there was no leader are made up later. The newest ones are
+     * chosen. The default is 1.
+     */
     public ScheduledJob catchesUp(int atMost) {
         if (atMost < 1) {
             throw new IllegalArgumentException("the number of slots to catch up must be 1 or more, not " + atMost);
@@ -204,7 +208,7 @@ public final class ScheduledJob {
         return this;
     }
 
-    /** Sets the receiver of the results of this job. */
+    /** Sets the listener that receives the results of this job. */
     public ScheduledJob listener(JobListener receiver) {
         reports.setListener(Objects.requireNonNull(receiver, "listener"));
         return this;
@@ -228,8 +232,9 @@ public final class ScheduledJob {
 
     /**
      * Prepares the job for a rolling deployment that moves it to this election from another one, whose tokens are
-     * unrelated. While the other leader has the larger token, this one takes over only when a slot is late. Otherwise
-     * the two leaders would outbid each other's tokens every few seconds.
+     * unrelated. While the other leader has the larger token, this election's leader takes over only when a slot is
+     * late. Otherwise the two leaders would take the job from each other every few seconds, each time by requesting a
+     * larger token.
      */
     public ScheduledJob takesOverWhenLate() {
         waitsUntilLate = true;
@@ -243,7 +248,7 @@ public final class ScheduledJob {
 
     /** Reads the last slot that any node has claimed from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
-        return rows.lastSlotAt(clock.now());
+        return rows.readLastSlotAt(clock.now());
     }
 
     /** Returns the next slot after this moment; empty if the schedule has ended. */
@@ -261,17 +266,18 @@ public final class ScheduledJob {
         }
         Running run = isExactlyOnce() ? findOverrun() : null;
         return run == null
-                ? Optional.ofNullable(reports.trouble())
-                : Optional.of("the run scheduled for " + run.slot() + " has been running for " + run.millis() / 1000
-                        + " s, and later runs wait for it");
+                ? Optional.ofNullable(reports.blockingProblem())
+                : Optional.of("the run scheduled for " + run.slot() + " has been running for "
+                        + run.elapsedMillis() / 1000 + " s, and later runs wait for it");
     }
 
     /**
-     * Returns the present run if it has lasted longer than the silence limit, and the next slot is due. It may hang.
+     * Returns the current run if it may be hanging, which means that it has lasted longer than the heartbeat timeout
+     * and the next slot is due. Returns null otherwise.
      */
     private @Nullable Running findOverrun() {
         Running run = running;
-        Instant next = run != null && run.millis() > lock.limitMillis() ? schedule.next(run.slot()) : null;
+        Instant next = run != null && run.elapsedMillis() > lock.limitMillis() ? schedule.next(run.slot()) : null;
         return next != null && next.isBefore(clock.now()) ? run : null;
     }
 
@@ -279,7 +285,7 @@ public final class ScheduledJob {
         Running run = findOverrun();
         if (run != null && !run.equals(lastOverrun)) {
             lastOverrun = run;
-            reports.warnOfOverrun(run.slot(), run.millis());
+            reports.warnOfOverrun(run.slot(), run.elapsedMillis());
         }
     }
 
@@ -325,7 +331,7 @@ public final class ScheduledJob {
     /** One call of {@link #runDue}, which carries out the steps of the kernel. */
     private final class Poll {
         private final LeaderElection election;
-        private final long beganMillis = LockHost.millis();
+        private final long beganMillis = LockHost.monotonicMillis();
         private int ran;
         private boolean wasInterrupted;
         /** Why a slot could not run in this poll, or null. */
@@ -342,7 +348,7 @@ public final class ScheduledJob {
             if (failures.isPausing(beganMillis) && election.isLeader()) {
                 return;
             }
-            Instant now = clock.now(election);
+            Instant now = clock.readClusterCorrectedTime(election);
             JobSettings settings = new JobSettings(
                     work.mode(),
                     repeatInterrupted,
@@ -352,8 +358,8 @@ public final class ScheduledJob {
                     waitsUntilLate);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
-            for (Step step; (step = kernel.next(currentToken(now), LockHost.millis())) != null; ) {
-                lock.adjustHeartbeats();
+            for (Step step; (step = kernel.next(findTokenForNextStep(now), LockHost.monotonicMillis())) != null; ) {
+                lock.startOrStopHeartbeats();
                 if (step instanceof Step.Work slot) {
                     doWork(slot);
                 } else {
@@ -369,15 +375,16 @@ public final class ScheduledJob {
                         + " an earlier leader's clock was ahead";
             }
             if (trouble != null || !kernel.hasTokenConflict()) {
-                reports.setTrouble(trouble, isTroubleLogged);
+                reports.setBlockingProblem(trouble, isTroubleLogged);
             }
         }
 
-        private long currentToken(Instant now) {
+        private long findTokenForNextStep(Instant now) {
             // Clear the interrupt until the poll ends. A pool or a file would refuse an interrupted thread, and this
             // node must still release its claim and its lock.
             wasInterrupted |= Thread.interrupted();
-            boolean mustYield = isExactlyOnce() && ran > 0 && LockHost.millis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
+            boolean mustYield =
+                    isExactlyOnce() && ran > 0 && LockHost.monotonicMillis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
             if (wasInterrupted
                     || mustYield
                     || stoppedBecause != null
@@ -394,19 +401,19 @@ public final class ScheduledJob {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
-            running = new Running(slot.run().slot(), LockHost.millis());
-            SlotWork.Result result = work.run(rows.name(slot.key()), slot, lock.limit(), repeatInterrupted);
+            running = new Running(slot.run().slot(), LockHost.monotonicMillis());
+            SlotWork.Result result = work.run(rows.toRowName(slot.key()), slot, lock.limit(), repeatInterrupted);
             running = null;
-            kernel.workEnded(result.outcome(), result.time());
+            kernel.onWorkEnded(result.outcome(), result.time());
             if (result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED) {
                 ran++;
-                reports.setTrouble(trouble, isTroubleLogged);
+                reports.setBlockingProblem(trouble, isTroubleLogged);
             }
             reports.reportRun(slot.run().slot(), work.mode(), result);
             if (result.thrown() instanceof PartialCommitException partial) {
                 stoppedBecause = partial.getMessage();
             } else if (work.mode() == Mode.IN_TRANSACTION && result.thrown() != null) {
-                failures.recordFailure(slot.run().slot(), LockHost.millis());
+                failures.recordFailure(slot.run().slot(), LockHost.monotonicMillis());
                 trouble = "its transaction failed and will be retried: " + result.thrown();
                 isTroubleLogged = true;
             }
@@ -415,7 +422,7 @@ public final class ScheduledJob {
         private void callStore(Step step) {
             try {
                 rows.perform(step);
-                if (work.mode() != Mode.PLAIN && createsJob(step)) {
+                if (work.mode() != Mode.PLAIN && isJobCreation(step)) {
                     reports.warnIfRenamed(rows);
                 }
             } catch (IOException | SQLException | RuntimeException e) {
@@ -423,17 +430,17 @@ public final class ScheduledJob {
             }
         }
 
-        private boolean createsJob(Step step) {
+        private boolean isJobCreation(Step step) {
             return step instanceof Step.Replace write && write.key().equals(RowKey.LAST) && write.expected() == null;
         }
 
         void handleFailure(Throwable failure) {
             try {
-                kernel.storeFailed();
+                kernel.onStoreFailure();
                 trouble =
                         "the job cannot run, because its state cannot be read from or written to the store: " + failure;
                 isTroubleLogged = false;
-                reports.setTrouble(trouble, isTroubleLogged);
+                reports.setBlockingProblem(trouble, isTroubleLogged);
                 if (BorrowedConnection.isCallersTransaction(failure)) {
                     reports.notifyListener(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
                 }

@@ -28,10 +28,10 @@ final class SlotClock {
     }
 
     /**
-     * Returns this node's time, corrected by its offset from the cluster if that is too large. Warns when it becomes
-     * so.
+     * Returns this node's time, corrected by its offset from the cluster if that is too large. Logs a warning when the
+     * offset first exceeds the limit.
      */
-    Instant now(LeaderElection election) {
+    Instant readClusterCorrectedTime(LeaderElection election) {
         Duration ahead = election.clockOffset().orElse(Duration.ZERO);
         boolean wasWrong = wrong;
         wrong = ahead.abs().compareTo(TOLERATED) > 0;

@@ -23,8 +23,8 @@ public interface SlotStore {
     /**
      * The last slot of a job.
      *
-     * @param time in whole milliseconds
-     * @param token the fencing token of the leader that took it; 0 if none did
+     * @param time the time at which the run was due, in whole milliseconds
+     * @param token the fencing token of the leader that claimed the run, or 0 if no leader has claimed one yet
      * @param done whether its work has ended
      */
     record Slot(Instant time, long token, boolean done) {}
@@ -35,8 +35,8 @@ public interface SlotStore {
     /**
      * Atomically writes a slot if the last one is still the expected one. The slot is durable when this returns.
      *
-     * @param expected null if the job never ran
-     * @return false if another node was faster; nothing was written
+     * @param expected the slot that the caller has read last, or null if the job has never run
+     * @return false if another node has changed the slot first, in which case nothing was written
      */
     boolean replace(String job, @Nullable Slot expected, Slot slot) throws IOException, SQLException;
 
@@ -56,7 +56,7 @@ public interface SlotStore {
     /**
      * Creates a store in files, for nodes that all run on one machine.
      *
-     * @param directory created if it does not exist; the same for all nodes
+     * @param directory the directory, which must be the same for all nodes; it is created if it does not exist
      */
     static SlotStore inFiles(Path directory) {
         return new FileSlots(directory);

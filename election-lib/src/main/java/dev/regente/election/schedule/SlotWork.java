@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Calls the application's work for a slot in one of the three {@linkplain Mode modes}, and translates its result or
- * exception into an {@link Outcome} for the kernel.
+ * Calls the application's work for a scheduled run (<em>slot</em>) in one of the three {@linkplain Mode modes}, and
+ * translates its result or exception into an {@link Outcome} for the kernel.
  */
 record SlotWork(Mode mode, Call call) {
     private static final Log LOG = Log.of(ScheduledJob.class);
@@ -27,7 +27,7 @@ record SlotWork(Mode mode, Call call) {
 
     record Result(Outcome outcome, Duration time, @Nullable Throwable thrown) {}
 
-    static SlotWork plain(ScheduledJob.Work work) {
+    static SlotWork createPlain(ScheduledJob.Work work) {
         Objects.requireNonNull(work, "work");
         return new SlotWork(Mode.PLAIN, (row, slot, limit) -> {
             work.run(slot.run().slot(), slot.run().token());
@@ -35,10 +35,10 @@ record SlotWork(Mode mode, Call call) {
         });
     }
 
-    static SlotWork inTransaction(JdbcSlots store, ScheduledJob.TransactionWork work) {
+    static SlotWork createInTransaction(JdbcSlots store, ScheduledJob.TransactionWork work) {
         Objects.requireNonNull(work, "work");
         return new SlotWork(Mode.IN_TRANSACTION, (row, slot, limit) -> {
-            boolean isTaken = store.replaceWith(
+            boolean isTaken = store.replaceAndRunInTransaction(
                     row,
                     JobRows.encode(slot.before()),
                     JobRows.encode(slot.run().asDone()),
@@ -50,7 +50,7 @@ record SlotWork(Mode mode, Call call) {
         });
     }
 
-    static SlotWork exactlyOnce(JdbcSlots store, ScheduledJob.CommittingWork work) {
+    static SlotWork createExactlyOnce(JdbcSlots store, ScheduledJob.CommittingWork work) {
         Objects.requireNonNull(work, "work");
         return new SlotWork(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
             OpenSlot open = new OpenSlot(store, row, slot.run(), limit);
@@ -87,7 +87,7 @@ record SlotWork(Mode mode, Call call) {
         try {
             outcome = call.run(row, slot, silenceLimit);
         } catch (InterruptedException e) {
-            // The slot of interrupted work stays open, and the leader that finds it logs a warning.
+            // The slot of interrupted work stays unfinished in the store, and the leader that finds it logs a warning.
             Thread.currentThread().interrupt();
             thrown = mode == Mode.EXACTLY_ONCE ? e : null;
             outcome = mode == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;

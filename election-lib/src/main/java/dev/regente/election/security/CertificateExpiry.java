@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The first expiry in the chain of a certificate: its own, that of an intermediate certificate, or that of its authority.
+ * The earliest expiry in a certificate chain, which may be that of the certificate itself, of an intermediate
+ * certificate, or of the authority.
  *
  * @param end when that certificate expires
- * @param what that certificate, for messages
+ * @param what a description of the expiring certificate, for messages
  */
 public record CertificateExpiry(Instant end, String what) {
     private static final Duration WARNING_TIME = Duration.ofDays(14);
@@ -56,12 +57,16 @@ public record CertificateExpiry(Instant end, String what) {
             issued.verify(issuer.getPublicKey());
             return true;
         } catch (GeneralSecurityException e) {
-            return false; // another authority with the same name
+            // The issuer is a different authority that has the same name.
+            return false;
         }
     }
 
-    /** Returns a warning from 14 days before the end on. Its text changes once a day, in the last hour, and at the end. */
-    public Optional<String> warning(Instant now) {
+    /**
+     * Returns a warning if the certificate expires within 14 days or has expired. Its text changes once a day, in the
+     * last hour, and on expiry.
+     */
+    public Optional<String> formatWarningIfDue(Instant now) {
         Duration left = Duration.between(now, end);
         if (left.compareTo(WARNING_TIME) >= 0) {
             return Optional.empty();

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** The files with which a node authenticates itself. */
 public interface CredentialSource {
-    /** Whether connections with these credentials are encrypted. */
+    /** Returns whether connections with these credentials are encrypted. */
     boolean encrypts();
 
     /** Returns the files, so that the caller can detect changes. */
@@ -16,8 +16,8 @@ public interface CredentialSource {
      * Reads the files.
      *
      * @param cluster the name of the cluster
-     * @param self the node to which they belong
-     * @throws CredentialException if one is missing, damaged, readable by other users, or belongs to another node
+     * @param self the node to which the credentials must belong
+     * @throws CredentialException if a file is missing, damaged, readable by other users, or belongs to another node
      */
     Credentials load(String cluster, NodeId self) throws CredentialException;
 }

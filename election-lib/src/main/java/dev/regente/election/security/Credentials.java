@@ -2,9 +2,12 @@ package dev.regente.election.security;
 
 import java.util.Optional;
 
-/** The content of a {@link CredentialSource}. Immutable. */
+/**
+ * The keys or the certificate with which a node authenticates itself, as loaded from a {@link CredentialSource}.
+ * Immutable.
+ */
 public sealed interface Credentials permits SharedKeys, TlsIdentity {
-    /** Returns when other nodes may begin to refuse this one; empty if that never happens. */
+    /** Returns the expiry of these credentials, or empty if they never expire. */
     default Optional<CertificateExpiry> expiry() {
         return Optional.empty();
     }

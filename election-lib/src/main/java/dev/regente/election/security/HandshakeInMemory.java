@@ -6,21 +6,21 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * A TLS handshake without a network. It detects problems before the first connection, and loads the many classes of TLS before time
- * limits apply.
+ * A TLS handshake without a network. It detects problems before the first connection, and loads the many classes of TLS
+ * before time limits apply.
  */
 public final class HandshakeInMemory {
     private static final int MAX_STEPS = 200;
 
     private HandshakeInMemory() {}
 
-    /** Runs the handshake between two engines. Call {@link SSLEngine#beginHandshake} on both before. */
+    /** Runs the handshake between two engines. Call {@link SSLEngine#beginHandshake} on both first. */
     public static void run(SSLEngine client, SSLEngine server) throws SSLException {
         ByteBuffer toServer = ByteBuffer.allocate(4 * client.getSession().getPacketBufferSize());
         ByteBuffer toClient = ByteBuffer.allocate(toServer.capacity());
         for (int step = 0; step < MAX_STEPS; step++) {
-            boolean clientMoved = step(client, toClient, toServer);
-            boolean serverMoved = step(server, toServer, toClient);
+            boolean clientMoved = advanceHandshake(client, toClient, toServer);
+            boolean serverMoved = advanceHandshake(server, toServer, toClient);
             if (!clientMoved && !serverMoved) {
                 break;
             }
@@ -30,7 +30,7 @@ public final class HandshakeInMemory {
         }
     }
 
-    private static boolean step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
+    private static boolean advanceHandshake(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
         ByteBuffer plain = ByteBuffer.allocate(engine.getSession().getApplicationBufferSize());
         return switch (engine.getHandshakeStatus()) {
             case NEED_TASK -> {

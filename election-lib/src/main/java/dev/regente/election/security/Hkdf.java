@@ -18,16 +18,16 @@ final class Hkdf {
      * @param context the last part of each {@code info}
      */
     Hkdf(byte[] salt, byte[] inputKey, byte[] context) {
-        this.pseudoRandomKey = hmac(salt, inputKey);
+        this.pseudoRandomKey = computeHmac(salt, inputKey);
         this.context = context.clone();
     }
 
     /** Runs the expand step of the RFC for 32 bytes; {@code info} is the purpose followed by the context. */
     byte[] expand(String purpose) {
-        return hmac(pseudoRandomKey, purpose.getBytes(StandardCharsets.UTF_8), context, new byte[] {1});
+        return computeHmac(pseudoRandomKey, purpose.getBytes(StandardCharsets.UTF_8), context, new byte[] {1});
     }
 
-    static byte[] hmac(byte[] key, byte[]... parts) {
+    static byte[] computeHmac(byte[] key, byte[]... parts) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(key, ALGORITHM));

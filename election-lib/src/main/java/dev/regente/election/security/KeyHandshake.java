@@ -22,9 +22,9 @@ import java.util.List;
  *   PROOF  proof of the dialler                          ->
  * </pre>
  *
- * <p>Both nonces are fresh. Every derived key comes from the shared key and a hash of OPEN and of ACCEPT without its proof. So a
- * recording from another connection, direction, node, cluster or choice of key proves nothing here. A state machine without sockets
- * or clock; not thread-safe.
+ * <p>Both nonces are fresh. Every derived key comes from the shared key and a hash of OPEN and of ACCEPT without its
+ * proof. So a recording from another connection, direction, node, cluster or choice of key proves nothing here. A state
+ * machine without sockets or clock; not thread-safe.
  */
 public final class KeyHandshake {
     /** The length of a nonce in bytes. */
@@ -70,17 +70,17 @@ public final class KeyHandshake {
     }
 
     /** Creates the side that dials {@code peer}. The nonce must be random and used only once. */
-    public static KeyHandshake dialler(String cluster, NodeId self, NodeId peer, SharedKeys keys, byte[] nonce) {
+    public static KeyHandshake forDialler(String cluster, NodeId self, NodeId peer, SharedKeys keys, byte[] nonce) {
         return new KeyHandshake(true, cluster, self, peer, keys, nonce);
     }
 
     /** Creates the side that accepts the connection. The nonce must be random and used only once. */
-    public static KeyHandshake acceptor(String cluster, NodeId self, SharedKeys keys, byte[] nonce) {
+    public static KeyHandshake forAcceptor(String cluster, NodeId self, SharedKeys keys, byte[] nonce) {
         return new KeyHandshake(false, cluster, self, null, keys, nonce);
     }
 
     /** Returns the first payload of the dialler. */
-    public byte[] open() {
+    public byte[] createOpenMessage() {
         ByteWriter out = new ByteWriter();
         out.u8(Control.KEY_OPEN).unsigned(VERSION).text(cluster).node(self).node(peer);
         out.bytes(nonce).unsigned(keys.ids().size());
@@ -93,41 +93,41 @@ public final class KeyHandshake {
      * Handles the next payload of the other side on channel 0.
      *
      * @return the payload of the answer, or null for none
-     * @throws MalformedMessage if it is no part of a handshake, or not the expected one
+     * @throws MalformedMessage if the payload is not the handshake message that is expected next
      * @throws HandshakeRefused if the proof is not valid; the handshake has then failed
      */
     public byte[] handle(byte[] payload) throws MalformedMessage, HandshakeRefused {
         ByteReader in = new ByteReader(payload);
-        int kind = in.u8();
+        int kind = in.readByte();
         Phase before = phase;
         phase = Phase.FAILED;
         if (before == Phase.EXPECTS_OPEN && kind == Control.KEY_OPEN) {
-            return accept(payload, in);
+            return handleOpen(payload, in);
         }
         if (before == Phase.EXPECTS_ACCEPT && kind == Control.KEY_ACCEPT) {
-            return prove(in);
+            return handleAccept(in);
         }
         if (before == Phase.EXPECTS_PROOF && kind == Control.KEY_PROOF) {
-            byte[] proof = in.bytes(PROOF_BYTES);
+            byte[] proof = in.readBytes(PROOF_BYTES);
             in.expectEnd();
-            check(proof);
+            verifyProof(proof);
             phase = Phase.DONE;
             return null;
         }
         throw new MalformedMessage("an unexpected handshake message");
     }
 
-    private byte[] accept(byte[] payload, ByteReader in) throws MalformedMessage, HandshakeRefused {
-        if (in.upTo(Integer.MAX_VALUE) != VERSION) {
+    private byte[] handleOpen(byte[] payload, ByteReader in) throws MalformedMessage, HandshakeRefused {
+        if (in.readIntUpTo(Integer.MAX_VALUE) != VERSION) {
             throw new HandshakeRefused("it uses a version of the key handshake that " + self + " does not support");
         }
-        String theirCluster = in.text(MAX_CLUSTER);
-        NodeId from = in.node();
-        NodeId to = in.node();
-        in.bytes(NONCE_BYTES);
+        String theirCluster = in.readText(MAX_CLUSTER);
+        NodeId from = in.readNode();
+        NodeId to = in.readNode();
+        in.readBytes(NONCE_BYTES);
         List<String> offered = new ArrayList<>();
-        for (int rest = in.upTo(SharedKeys.MAX_KEYS); rest > 0; rest--) {
-            offered.add(in.text(SharedKeys.MAX_ID_CHARS));
+        for (int rest = in.readIntUpTo(SharedKeys.MAX_KEYS); rest > 0; rest--) {
+            offered.add(in.readText(SharedKeys.MAX_ID_CHARS));
         }
         in.expectEnd();
         if (from == null || to == null || !offered.stream().allMatch(SharedKeys::isId)) {
@@ -152,8 +152,8 @@ public final class KeyHandshake {
             throw new HandshakeRefused(
                     "none of its keys " + offered + " is among the keys " + keys.ids() + " of " + self);
         }
-        byte[] choice = choice(key.id(), nonce);
-        Hkdf derived = derive(payload, choice);
+        byte[] choice = encodeKeyChoice(key.id(), nonce);
+        Hkdf derived = deriveKeys(payload, choice);
         byte[] proof = derived.expand("proof of the acceptor");
         expectedProof = derived.expand("proof of the dialler");
         phase = Phase.EXPECTS_PROOF;
@@ -164,18 +164,18 @@ public final class KeyHandshake {
                 .toByteArray();
     }
 
-    private byte[] prove(ByteReader in) throws MalformedMessage, HandshakeRefused {
-        String id = in.text(SharedKeys.MAX_ID_CHARS);
-        byte[] theirNonce = in.bytes(NONCE_BYTES);
-        byte[] proof = in.bytes(PROOF_BYTES);
+    private byte[] handleAccept(ByteReader in) throws MalformedMessage, HandshakeRefused {
+        String id = in.readText(SharedKeys.MAX_ID_CHARS);
+        byte[] theirNonce = in.readBytes(NONCE_BYTES);
+        byte[] proof = in.readBytes(PROOF_BYTES);
         in.expectEnd();
         key = keys.find(id);
         if (key == null) {
             throw new HandshakeRefused("it chose a key that was not offered");
         }
-        Hkdf derived = derive(opening, choice(id, theirNonce));
+        Hkdf derived = deriveKeys(opening, encodeKeyChoice(id, theirNonce));
         expectedProof = derived.expand("proof of the acceptor");
-        check(proof);
+        verifyProof(proof);
         phase = Phase.DONE;
         return new ByteWriter()
                 .u8(Control.KEY_PROOF)
@@ -183,20 +183,20 @@ public final class KeyHandshake {
                 .toByteArray();
     }
 
-    private void check(byte[] proof) throws HandshakeRefused {
+    private void verifyProof(byte[] proof) throws HandshakeRefused {
         if (!MessageDigest.isEqual(proof, expectedProof)) {
             throw new HandshakeRefused("its key " + key.id() + " differs from the key " + key.id() + " of " + self
                     + ": copy one key file to all nodes");
         }
     }
 
-    private static byte[] choice(String id, byte[] acceptorsNonce) {
+    private static byte[] encodeKeyChoice(String id, byte[] acceptorsNonce) {
         return new ByteWriter().text(id).bytes(acceptorsNonce).toByteArray();
     }
 
-    private Hkdf derive(byte[] opening, byte[] choice) {
+    private Hkdf deriveKeys(byte[] opening, byte[] choice) {
         try {
-            // OPEN contains its own lengths, so no two pairs give the same bytes
+            // OPEN contains its own lengths, so two different handshakes never concatenate to the same bytes.
             MessageDigest transcript = MessageDigest.getInstance("SHA-256");
             transcript.update(opening);
             Hkdf derived = new Hkdf(SALT, key.secret(), transcript.digest(choice));
@@ -210,12 +210,15 @@ public final class KeyHandshake {
         }
     }
 
-    /** Whether the other side has proven that it has the key. */
+    /** Returns whether the other side has proven that it has the key. */
     public boolean isDone() {
         return phase == Phase.DONE;
     }
 
-    /** Returns the node that the other side claims to be, or null before it has. The claim is proven once {@link #isDone}. */
+    /**
+     * Returns the node that the other side claims to be, or null before it has. The claim is proven once {@link
+     * #isDone}.
+     */
     public NodeId peer() {
         return peer;
     }
@@ -224,12 +227,12 @@ public final class KeyHandshake {
         return key;
     }
 
-    /** Returns the authenticator for the frames of this side. Only after {@link #isDone}. */
+    /** Returns the authenticator for the frames that this side sends. Call it only after {@link #isDone}. */
     public FrameAuthenticator outgoing() {
         return requireDone(outgoing);
     }
 
-    /** Returns the authenticator for the frames of the other side. Only after {@link #isDone}. */
+    /** Returns the authenticator for the frames that the other side sends. Call it only after {@link #isDone}. */
     public FrameAuthenticator incoming() {
         return requireDone(incoming);
     }

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The name of a node in its certificate: a subject alternative name of the type URI, {@code regente://CLUSTER/NUMBER}. The name of
- * the cluster is percent-encoded in UTF-8, except for letters, digits and {@code . _ ~ -}.
+ * The name of a node in its certificate: a subject alternative name of the type URI, {@code regente://CLUSTER/NUMBER}.
+ * The name of the cluster is percent-encoded in UTF-8, except for letters, digits and {@code . _ ~ -}.
  */
 public final class NodeName {
     private static final String SCHEME = "regente://";
@@ -22,13 +22,13 @@ public final class NodeName {
 
     /** Returns the name of a node. */
     public static String of(String cluster, NodeId node) {
-        return prefix(cluster) + node.number();
+        return formatPrefix(cluster) + node.number();
     }
 
     /** Returns the nodes of this cluster that the certificate names; usually one. */
-    static Set<NodeId> nodesIn(X509Certificate certificate, String cluster) {
+    static Set<NodeId> findNodesIn(X509Certificate certificate, String cluster) {
         Set<NodeId> nodes = new TreeSet<>();
-        String prefix = prefix(cluster);
+        String prefix = formatPrefix(cluster);
         try {
             Collection<List<?>> names = certificate.getSubjectAlternativeNames();
             if (names != null) {
@@ -42,13 +42,13 @@ public final class NodeName {
                 }
             }
         } catch (CertificateParsingException e) {
-            // a certificate with unreadable names names no node
+            // A certificate with unreadable names names no node.
             return Set.of();
         }
         return nodes;
     }
 
-    private static String prefix(String cluster) {
+    private static String formatPrefix(String cluster) {
         String name = URLEncoder.encode(cluster, StandardCharsets.UTF_8);
         return SCHEME + name.replace("+", "%20").replace("*", "%2A").replace("%7E", "~") + "/";
     }

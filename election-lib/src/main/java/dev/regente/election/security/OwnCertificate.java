@@ -27,14 +27,14 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * @param name the file of the certificate, for messages
  * @param key the private key of the first certificate
- * @param chain that certificate, and the intermediate certificates up to its authority
+ * @param chain the certificate itself, followed by the intermediate certificates up to its authority
  */
 public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> chain) {
     private static final char[] IN_MEMORY = "in-memory".toCharArray();
 
     /**
-     * Reads a certificate and its key: in PEM with the key in a separate file, or both in one PKCS #12 file, whose password is the
-     * first line of another file.
+     * Reads a certificate and its key: in PEM with the key in a separate file, or both in one PKCS #12 file, whose
+     * password is the first line of another file.
      *
      * @param certificate the certificate, or a PKCS #12 file
      * @param key the private key in PEM; null with PKCS #12
@@ -50,27 +50,27 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
 
     /** Reads the certificates of authorities, in PEM. */
     public static List<X509Certificate> readAuthorities(Path file) throws CredentialException {
-        return Pem.certificates(SecretFile.read("the file of the authority", file), file.toString());
+        return Pem.parseCertificates(SecretFile.read("the file of the authority", file), file.toString());
     }
 
     /** Creates the TLS context of a client from PEM texts; see {@code ServerTls.forClient}. */
-    public static SSLContext clientContext(byte[] authorities, byte[] certificate, byte[] key)
+    public static SSLContext createClientContext(byte[] authorities, byte[] certificate, byte[] key)
             throws CredentialException, GeneralSecurityException, IOException {
         TrustManager[] trust =
-                authorities == null ? null : trustManagers(Pem.certificates(authorities, "the authority"));
+                authorities == null ? null : createTrustManagers(Pem.parseCertificates(authorities, "the authority"));
         if (certificate == null) {
-            return context(null, trust);
+            return createContext(null, trust);
         }
         String name = "the client certificate";
-        List<X509Certificate> chain = Pem.certificates(certificate, name);
-        return new OwnCertificate(name, Pem.privateKey(key, chain.get(0).getPublicKey(), "client-key"), chain)
-                .context(trust);
+        List<X509Certificate> chain = Pem.parseCertificates(certificate, name);
+        return new OwnCertificate(name, Pem.parsePrivateKey(key, chain.get(0).getPublicKey(), "client-key"), chain)
+                .createContext(trust);
     }
 
     /** Returns trust managers that accept certificates of these authorities. */
-    public static TrustManager[] trustManagers(List<X509Certificate> authorities)
+    public static TrustManager[] createTrustManagers(List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
-        KeyStore roots = emptyStore();
+        KeyStore roots = createEmptyKeyStore();
         for (int i = 0; i < authorities.size(); i++) {
             roots.setCertificateEntry("authority" + i, authorities.get(i));
         }
@@ -80,22 +80,22 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
     }
 
     /** Creates a TLS context with this certificate; {@code trust} is null for the authorities that the JDK trusts. */
-    public SSLContext context(TrustManager[] trust) throws GeneralSecurityException, IOException {
-        KeyStore keys = emptyStore();
+    public SSLContext createContext(TrustManager[] trust) throws GeneralSecurityException, IOException {
+        KeyStore keys = createEmptyKeyStore();
         keys.setKeyEntry("own", key, IN_MEMORY, chain.toArray(new Certificate[0]));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(keys, IN_MEMORY);
-        return context(factory.getKeyManagers(), trust);
+        return createContext(factory.getKeyManagers(), trust);
     }
 
     /** Creates a TLS context; {@code keys} is null for one without a certificate. */
-    public static SSLContext context(KeyManager[] keys, TrustManager[] trust) throws GeneralSecurityException {
+    public static SSLContext createContext(KeyManager[] keys, TrustManager[] trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, trust, null);
         return context;
     }
 
-    private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
+    private static KeyStore createEmptyKeyStore() throws GeneralSecurityException, IOException {
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         return store;
@@ -107,10 +107,12 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
             throw new CredentialException(
                     certificate + " is not PEM; if it is PKCS #12, give its password file instead of a key file");
         }
-        List<X509Certificate> chain = Pem.certificates(bytes, certificate.toString());
+        List<X509Certificate> chain = Pem.parseCertificates(bytes, certificate.toString());
         byte[] secret = SecretFile.readPrivate("the private key", keyFile);
         return new OwnCertificate(
-                certificate.toString(), Pem.privateKey(secret, chain.get(0).getPublicKey(), keyFile.toString()), chain);
+                certificate.toString(),
+                Pem.parsePrivateKey(secret, chain.get(0).getPublicKey(), keyFile.toString()),
+                chain);
     }
 
     private static OwnCertificate readPkcs12(Path file, Path password) throws CredentialException {

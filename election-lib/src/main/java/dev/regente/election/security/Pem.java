@@ -29,9 +29,9 @@ final class Pem {
 
     private Pem() {}
 
-    /** Whether these bytes look like PEM. */
+    /** Returns whether these bytes look like PEM. */
     static boolean isPem(byte[] bytes) {
-        return text(bytes).contains("-----BEGIN ");
+        return decodeLatin1(bytes).contains("-----BEGIN ");
     }
 
     /**
@@ -39,10 +39,10 @@ final class Pem {
      *
      * @param name the name of the file, for messages
      */
-    static List<X509Certificate> certificates(byte[] bytes, String name) throws CredentialException {
+    static List<X509Certificate> parseCertificates(byte[] bytes, String name) throws CredentialException {
         List<X509Certificate> found = new ArrayList<>();
         try {
-            for (Block block : blocks(bytes)) {
+            for (Block block : parseBlocks(bytes)) {
                 if (block.label().matches("(X509 )?CERTIFICATE")) {
                     found.addAll(parse(decode(block, name)));
                 }
@@ -54,7 +54,7 @@ final class Pem {
         try {
             found = found.isEmpty() ? parse(bytes) : found;
         } catch (CertificateException e) {
-            // without the cause, because the file may be a key
+            // Omit the cause, because the file may be a key.
             throw new CredentialException(none);
         }
         if (found.isEmpty()) {
@@ -69,13 +69,16 @@ final class Pem {
                 .toList();
     }
 
-    /** Returns the private key for a public key. It must have no password, and be in PKCS #8 or in the older form of RSA or EC. */
-    static PrivateKey privateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
+    /**
+     * Returns the private key for a public key. It must have no password, and be in PKCS #8 or in the older form of RSA
+     * or EC.
+     */
+    static PrivateKey parsePrivateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
         EllipticCurves.requireFor(publicKey, name);
         String problem = "no private key (a block that begins with -----BEGIN PRIVATE KEY-----)";
-        for (Block block : blocks(bytes)) {
+        for (Block block : parseBlocks(bytes)) {
             if (KEYS.contains(block.label())) {
-                return privateKey(block, publicKey, name);
+                return parsePrivateKey(block, publicKey, name);
             } else if (block.label().endsWith("PRIVATE KEY")) {
                 problem = "a key in the form '" + block.label()
                         + "': write it as PKCS #8 without a password, with openssl pkcs8 -topk8 -nocrypt -in " + name;
@@ -88,29 +91,30 @@ final class Pem {
      * Decodes a private key. The JDK reads only PKCS #8, so the RSA and EC formats that kubeadm, kind and k3s write
      * are first wrapped in a PKCS #8 envelope.
      */
-    private static PrivateKey privateKey(Block block, PublicKey publicKey, String name) throws CredentialException {
+    private static PrivateKey parsePrivateKey(Block block, PublicKey publicKey, String name)
+            throws CredentialException {
         byte[] der = decode(block, name);
         if (!block.label().equals("PRIVATE KEY")) {
             byte[] version = {0x02, 0x01, 0x00};
-            der = element(0x30, version, algorithmOf(publicKey), element(0x04, der));
+            der = encodeDerElement(0x30, version, extractAlgorithm(publicKey), encodeDerElement(0x04, der));
         }
         try {
             return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(der));
         } catch (GeneralSecurityException e) {
-            // without the cause, which might quote the key
+            // Omit the cause, which might quote the key.
             throw new CredentialException(
                     name + " holds no private key for the certificate's algorithm, " + publicKey.getAlgorithm());
         }
     }
 
     /** Returns the first element in the DER sequence of a public key, which names the algorithm and the curve. */
-    private static byte[] algorithmOf(PublicKey key) {
+    private static byte[] extractAlgorithm(PublicKey key) {
         byte[] der = key.getEncoded();
         int start = 2 + (der[1] < 0 ? der[1] & 0x7F : 0);
         return Arrays.copyOfRange(der, start, start + 2 + der[start + 1]);
     }
 
-    private static byte[] element(int tag, byte[]... parts) {
+    private static byte[] encodeDerElement(int tag, byte[]... parts) {
         int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(tag);
@@ -129,21 +133,21 @@ final class Pem {
         try {
             return Base64.getMimeDecoder().decode(block.base64());
         } catch (IllegalArgumentException e) {
-            // without the cause, whose message might quote the key
+            // Omit the cause, whose message might quote the key.
             throw new CredentialException(name + " is damaged: a block is not Base64");
         }
     }
 
-    private static List<Block> blocks(byte[] bytes) {
+    private static List<Block> parseBlocks(byte[] bytes) {
         List<Block> blocks = new ArrayList<>();
-        Matcher matcher = BLOCK.matcher(text(bytes));
+        Matcher matcher = BLOCK.matcher(decodeLatin1(bytes));
         while (matcher.find()) {
             blocks.add(new Block(matcher.group(1), matcher.group(2)));
         }
         return blocks;
     }
 
-    private static String text(byte[] bytes) {
+    private static String decodeLatin1(byte[] bytes) {
         return new String(bytes, StandardCharsets.ISO_8859_1);
     }
 }

@@ -55,7 +55,10 @@ public final class SecretFile {
         }
     }
 
-    /** Reads a whole file that other users must not be able to read. On file systems without POSIX permissions this is not checked. */
+    /**
+     * Reads a whole file that other users must not be able to read. On file systems without POSIX permissions this is
+     * not checked.
+     */
     static byte[] readPrivate(String what, Path file) throws CredentialException {
         byte[] bytes = read(what, file);
         try {
@@ -64,10 +67,11 @@ public final class SecretFile {
             if (isOpenToOthers(permissions, ownedByRoot)) {
                 throw new CredentialException(what + " " + file + " is open to other users ("
                         + PosixFilePermissions.toString(permissions) + "): "
-                        + advice(file, Files.getOwner(file).getName(), System.getProperty("user.name")));
+                        + formatAdvice(file, Files.getOwner(file).getName(), System.getProperty("user.name")));
             }
         } catch (UnsupportedOperationException | IllegalArgumentException e) {
-            // no POSIX permissions here: docs/library/security.md says so
+            // This file system has no POSIX permissions, so the check is skipped, as docs/library/security.md
+            // describes.
             return bytes;
         } catch (IOException e) {
             throw new CredentialException(what + " " + file + " cannot be read: " + e.getMessage(), e);
@@ -76,16 +80,19 @@ public final class SecretFile {
     }
 
     /**
-     * Whether other users can read or change the file. If it belongs to root, a group may read it: Kubernetes ({@code fsGroup}) and
-     * systemd ({@code LoadCredential=}) pass secrets to a service in this way.
+     * Returns whether other users can read or change the file. If it belongs to root, a group may read it: Kubernetes
+     * ({@code fsGroup}) and systemd ({@code LoadCredential=}) pass secrets to a service in this way.
      */
     static boolean isOpenToOthers(Set<PosixFilePermission> permissions, boolean ownedByRoot) {
         return permissions.stream()
                 .anyMatch(each -> !OWNER.contains(each) && !(ownedByRoot && each == PosixFilePermission.GROUP_READ));
     }
 
-    /** Returns what to do. If the file has another owner, {@code chmod 600} alone would lock out this process. */
-    static String advice(Path file, String owner, String user) {
+    /**
+     * Returns advice on how to fix the permissions of the file. If the file has another owner, {@code chmod 600} alone
+     * would lock out this process.
+     */
+    static String formatAdvice(Path file, String owner, String user) {
         if (owner.equals(user)) {
             return "allow only its owner, with chmod 600 " + file;
         }

@@ -14,10 +14,10 @@ import java.util.HexFormat;
 import java.util.List;
 
 /**
- * A file with the keys of a cluster. Each line has the name of a key and at least 64 hexadecimal digits; the preferred key is
- * first. Lines that start with {@code #} are comments. Only the owner may read the file.
+ * A file with the keys of a cluster. Each line has the name of a key and at least 64 hexadecimal digits; the preferred
+ * key is first. Lines that start with {@code #} are comments. Only the owner may read the file.
  *
- * @param file its path
+ * @param file the path of the key file
  */
 public record SharedKeyFile(Path file) implements CredentialSource {
     private static final String WHAT = "the key file";
@@ -49,7 +49,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
             if (!content.isEmpty() && !content.startsWith("#")) {
                 SharedKeys.Key key = parse(content, number);
                 if (keys.stream().anyMatch(known -> known.id().equals(key.id()))) {
-                    throw invalid(number, "the name " + key.id() + " appears twice");
+                    throw createLineError(number, "the name " + key.id() + " appears twice");
                 }
                 keys.add(key);
             }
@@ -67,28 +67,29 @@ public record SharedKeyFile(Path file) implements CredentialSource {
     private SharedKeys.Key parse(String content, int number) throws CredentialException {
         String[] words = content.split("\\s+");
         if (words.length != 2 || !SharedKeys.isId(words[0])) {
-            throw invalid(number, "a line is a name (1 to 32 of A-Z a-z 0-9 . _ -) and the key in hexadecimal digits");
+            throw createLineError(
+                    number, "a line is a name (1 to 32 of A-Z a-z 0-9 . _ -) and the key in hexadecimal digits");
         }
         byte[] secret;
         try {
             secret = HexFormat.of().parseHex(words[1]);
         } catch (IllegalArgumentException e) {
-            // without the cause, whose message would quote the key
-            throw invalid(number, "the key is not written in hexadecimal digits");
+            // Omit the cause, whose message would quote the key.
+            throw createLineError(number, "the key is not written in hexadecimal digits");
         }
         if (secret.length < SharedKeys.MIN_BYTES || secret.length > SharedKeys.MAX_BYTES) {
-            throw invalid(
+            throw createLineError(
                     number,
                     "a key has " + SharedKeys.MIN_BYTES + " to " + SharedKeys.MAX_BYTES + " bytes, but this one has "
                             + secret.length);
         }
         if (!SharedKeys.looksRandom(secret)) {
-            throw invalid(number, "the key is not random: make one with regente key FILE");
+            throw createLineError(number, "the key is not random: make one with regente key FILE");
         }
         return new SharedKeys.Key(words[0], secret);
     }
 
-    private CredentialException invalid(int line, String text) {
+    private CredentialException createLineError(int line, String text) {
         return new CredentialException(WHAT + " " + file + ", line " + line + ": " + text);
     }
 
@@ -102,8 +103,8 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         if (Files.exists(file)) {
             throw new CredentialException(file + " already exists: add a key to it with --add, or give another name");
         }
-        String id = "k" + randomHex(ID_BYTES);
-        write(id + " " + randomHex(SharedKeys.MIN_BYTES) + "\n", false);
+        String id = "k" + generateRandomHex(ID_BYTES);
+        write(id + " " + generateRandomHex(SharedKeys.MIN_BYTES) + "\n", false);
         return id;
     }
 
@@ -119,8 +120,8 @@ public record SharedKeyFile(Path file) implements CredentialSource {
                     + " keys, which is the limit: delete the line of an old one first");
         }
         String old = new String(SecretFile.readPrivate(WHAT, file), StandardCharsets.UTF_8);
-        String id = "k" + randomHex(ID_BYTES);
-        write(id + " " + randomHex(SharedKeys.MIN_BYTES) + "\n" + old, true);
+        String id = "k" + generateRandomHex(ID_BYTES);
+        write(id + " " + generateRandomHex(SharedKeys.MIN_BYTES) + "\n" + old, true);
         return id;
     }
 
@@ -159,7 +160,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         }
     }
 
-    private static String randomHex(int length) {
+    private static String generateRandomHex(int length) {
         byte[] bytes = new byte[length];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);

@@ -38,7 +38,7 @@ public final class SharedKeys implements Credentials {
             return secret;
         }
 
-        boolean sameAs(Key other) {
+        boolean isSameAs(Key other) {
             return other != null && id.equals(other.id) && MessageDigest.isEqual(secret, other.secret);
         }
 
@@ -54,8 +54,8 @@ public final class SharedKeys implements Credentials {
         this.keys = List.copyOf(keys);
     }
 
-    /** Returns a single key that is in no file. */
-    public static CredentialSource source(String id, byte[] secret) {
+    /** Creates a source for a single key that is held in memory and not in a file. */
+    public static CredentialSource createInMemorySource(String id, byte[] secret) {
         SharedKeys keys = new SharedKeys(List.of(new Key(id, secret)));
         return new CredentialSource() {
             @Override
@@ -85,10 +85,10 @@ public final class SharedKeys implements Credentials {
         return keys.stream().filter(key -> key.id().equals(id)).findFirst().orElse(null);
     }
 
-    /** Whether these keys still contain the key that the handshake used. */
+    /** Returns whether these keys still contain the key that the handshake used. */
     public boolean containKeyOf(KeyHandshake handshake) {
         Key used = handshake.key();
-        return used == null || used.sameAs(find(used.id()));
+        return used == null || used.isSameAs(find(used.id()));
     }
 
     @Override
@@ -100,7 +100,10 @@ public final class SharedKeys implements Credentials {
         return text.matches("[A-Za-z0-9._-]{1," + MAX_ID_CHARS + "}");
     }
 
-    /** Whether the bytes may be random: rejects equal bytes and repeated texts. */
+    /**
+     * Returns whether the bytes have enough distinct values to be random. This rejects keys such as all zeros or a
+     * repeated word.
+     */
     static boolean looksRandom(byte[] secret) {
         return IntStream.range(0, secret.length).map(i -> secret[i]).distinct().count() >= 12;
     }

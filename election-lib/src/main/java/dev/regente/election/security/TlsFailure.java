@@ -12,15 +12,18 @@ public final class TlsFailure {
 
     /** Describes the failure in a few words that can follow the name of the other side. */
     public static String describe(SSLException failure) {
-        return reasonOf(failure) + (isNotTls(failure) ? "" : runtimeHint());
+        return describeReason(failure) + (isNotTls(failure) ? "" : formatRuntimeHint());
     }
 
-    /** Returns an addition to a reason if this runtime lacks elliptic curves, which the authority or the other side may use; else "". */
-    public static String runtimeHint() {
+    /**
+     * Returns an addition to a reason if this runtime lacks elliptic curves, which the authority or the other side may
+     * use. Otherwise returns an empty text.
+     */
+    public static String formatRuntimeHint() {
         return EllipticCurves.areMissing() ? " (" + EllipticCurves.MISSING + ")" : "";
     }
 
-    private static String reasonOf(SSLException failure) {
+    private static String describeReason(SSLException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
                 return "its certificate has expired (" + cause.getMessage() + ")";
@@ -48,7 +51,7 @@ public final class TlsFailure {
         return message;
     }
 
-    /** Whether the other side does not use TLS. */
+    /** Returns whether the other side does not use TLS. */
     public static boolean isNotTls(SSLException failure) {
         String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
         return message.contains("unrecognized ssl message")

@@ -8,8 +8,9 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * The files of a node's certificate and private key, and of the authorities that must have issued its peers' certificates. In PEM,
- * with the key in a separate file; or certificate and key in one PKCS #12 file, whose password is the first line of another file.
+ * The files of a node's certificate and private key, and of the authorities that must have issued its peers'
+ * certificates. The certificate and the key are either two PEM files, or one PKCS #12 file, whose password is the first
+ * line of another file.
  *
  * @param certificate the certificate of this node and the intermediate ones up to its authority, or a PKCS #12 file
  * @param key the private key in PEM; null with PKCS #12

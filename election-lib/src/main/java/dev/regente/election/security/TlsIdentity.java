@@ -36,7 +36,7 @@ public final class TlsIdentity implements Credentials {
     static TlsIdentity of(String cluster, NodeId self, OwnCertificate certificate, List<X509Certificate> authorities)
             throws CredentialException {
         X509Certificate own = certificate.chain().get(0);
-        Set<NodeId> nodes = NodeName.nodesIn(own, cluster);
+        Set<NodeId> nodes = NodeName.findNodesIn(own, cluster);
         if (!nodes.contains(self)) {
             throw new CredentialException("the certificate in " + certificate.name() + " is "
                     + (nodes.isEmpty()
@@ -49,14 +49,14 @@ public final class TlsIdentity implements Credentials {
                     + NodeName.of(cluster, self));
         }
         try {
-            TrustManager[] trust = OwnCertificate.trustManagers(authorities);
-            // the cast is safe: the algorithm PKIX has only trust managers for X.509
+            TrustManager[] trust = OwnCertificate.createTrustManagers(authorities);
+            // The cast is safe: the algorithm PKIX has only trust managers for X.509.
             TlsIdentity identity = new TlsIdentity(
                     cluster,
                     CertificateExpiry.of(certificate, authorities),
-                    certificate.context(trust),
+                    certificate.createContext(trust),
                     (X509TrustManager) trust[0]);
-            HandshakeInMemory.run(identity.engine(true), identity.engine(false));
+            HandshakeInMemory.run(identity.createEngine(true), identity.createEngine(false));
             return identity;
         } catch (SSLException e) {
             throw new CredentialException(
@@ -75,10 +75,10 @@ public final class TlsIdentity implements Credentials {
     }
 
     /**
-     * Creates one side of a new connection, at the start of its handshake. Sessions are never resumed, so each connection checks
-     * the certificates.
+     * Creates one side of a new connection, at the start of its handshake. Sessions are never resumed, so each
+     * connection checks the certificates.
      */
-    public SSLEngine engine(boolean dials) throws SSLException {
+    public SSLEngine createEngine(boolean dials) throws SSLException {
         SSLEngine engine = context.createSSLEngine();
         engine.setUseClientMode(dials);
         engine.setEnabledProtocols(PROTOCOLS);
@@ -94,9 +94,9 @@ public final class TlsIdentity implements Credentials {
      *
      * @throws HandshakeRefused if it names no node of this cluster
      */
-    public Set<NodeId> peerNodes(SSLEngine engine) throws HandshakeRefused {
+    public Set<NodeId> extractPeerNodes(SSLEngine engine) throws HandshakeRefused {
         try {
-            Set<NodeId> nodes = NodeName.nodesIn(peerChain(engine)[0], cluster);
+            Set<NodeId> nodes = NodeName.findNodesIn(getPeerChain(engine)[0], cluster);
             if (nodes.isEmpty()) {
                 throw new HandshakeRefused("its certificate names no node of the cluster '" + cluster
                         + "': it needs a subject alternative name like URI:" + NodeName.of(cluster, NodeId.of(1)));
@@ -107,17 +107,17 @@ public final class TlsIdentity implements Credentials {
         }
     }
 
-    /** Whether this node still trusts the peer's certificate on an open connection. */
+    /** Returns whether this node still trusts the peer's certificate on an open connection. */
     public boolean stillAccepts(SSLEngine engine) {
         try {
-            trust.checkClientTrusted(peerChain(engine), "UNKNOWN");
+            trust.checkClientTrusted(getPeerChain(engine), "UNKNOWN");
             return true;
         } catch (CertificateException | SSLPeerUnverifiedException e) {
             return false;
         }
     }
 
-    private static X509Certificate[] peerChain(SSLEngine engine) throws SSLPeerUnverifiedException {
+    private static X509Certificate[] getPeerChain(SSLEngine engine) throws SSLPeerUnverifiedException {
         return Arrays.stream(engine.getSession().getPeerCertificates())
                 .map(X509Certificate.class::cast)
                 .toArray(X509Certificate[]::new);

@@ -21,11 +21,11 @@ import java.util.stream.Stream;
 /**
  * The data directory of one node, open in one process at a time.
  *
- * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, the marker file of {@link DiskCopyDetector}, which shows whether
- * it was copied, and one file for each store. A
- * listed store must exist and be intact: a directory whose record is missing is refused and never starts again at term 0 (rule
- * R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between leaves an unused
- * file, which is created again.
+ * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, the marker file of
+ * {@link DiskCopyDetector}, which shows whether it was copied, and one file for each store. A listed store must exist
+ * and be intact: a directory whose record is missing is refused so that the node never starts again at term 0 (rule R13
+ * in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between
+ * leaves an unused file, which is created again.
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String RECORD = "record";
@@ -56,7 +56,7 @@ public final class DataDirectory implements AutoCloseable {
         JvmLock jvmLock;
         try {
             boolean created = !Files.exists(directory);
-            // only the owner may read it, because an application's records may contain secrets
+            // Only the owner may read it, because an application's records may contain secrets.
             AtomicFiles.createDirectories(directory, AtomicFiles.permissions(directory, "rwx------"));
             if (created) {
                 AtomicFiles.makeDurable(directory.toAbsolutePath().getParent());
@@ -76,9 +76,9 @@ public final class DataDirectory implements AutoCloseable {
         try {
             lockFile = lock(directory);
             DirectoryMeta own = loadMeta(directory, cluster, self);
-            // the previous process may have ended after creating a file and before its name was durable
+            // The previous process may have ended after creating a file and before its name was durable.
             makeNamesDurable(directory);
-            opened = new DataDirectory(directory, jvmLock, lockFile, DiskCopyDetector.check(directory), own);
+            opened = new DataDirectory(directory, jvmLock, lockFile, DiskCopyDetector.detectCopy(directory), own);
             return opened;
         } finally {
             if (opened == null) {
@@ -101,10 +101,12 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new StorageException("cannot lock the data directory " + directory, e);
         }
-        throw inUse(directory);
+        throw createInUseException(directory);
     }
 
-    /** Opens and locks the file of a store. The lock file alone is not enough: somebody may delete it while a node runs. */
+    /**
+     * Opens and locks the file of a store. The lock file alone is not enough: somebody may delete it while a node runs.
+     */
     static FileChannel openStore(Path file) throws StorageException {
         try {
             FileChannel channel = ProcessLock.tryOpen(
@@ -115,10 +117,10 @@ public final class DataDirectory implements AutoCloseable {
         } catch (IOException e) {
             throw new StorageException("cannot open " + file, e);
         }
-        throw inUse(file.getParent());
+        throw createInUseException(file.getParent());
     }
 
-    private static StorageException inUse(Path directory) {
+    private static StorageException createInUseException(Path directory) {
         return new StorageException(
                 "the data directory " + directory
                         + " is in use by another process: stop that one, or give this node a directory of its own",
@@ -167,7 +169,7 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws StorageException if its file existed before and is missing, or is damaged
      */
-    public RecordStore records(String name) throws StorageException {
+    public RecordStore openRecordStore(String name) throws StorageException {
         Path file = directory.resolve(name + "." + RECORD);
         if (!isRegistered(name, RECORD, file)) {
             RecordStore.create(file);
@@ -179,7 +181,7 @@ public final class DataDirectory implements AutoCloseable {
         return store;
     }
 
-    /** Whether a store that keeps its last record was ever written. */
+    /** Returns whether a store that keeps its last record was ever written. */
     public boolean wasWritten(String name) throws StorageException {
         Path file = directory.resolve(name + "." + RECORD);
         if (!isRegistered(name, RECORD, file)) {
@@ -193,10 +195,11 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Opens a store that keeps its records in order. Creates it if this directory never had it.
      *
-     * @param isSnapshot whether a record replaces all before it, as a snapshot does: they are dropped once it is durable
+     * @param isSnapshot whether a record replaces all before it, as a snapshot does: they are dropped once it is
+     *     durable
      * @throws StorageException if its file existed before and is missing, or is damaged
      */
-    public Journal journal(String name, Predicate<Value> isSnapshot) throws StorageException {
+    public Journal openJournal(String name, Predicate<Value> isSnapshot) throws StorageException {
         Path file = directory.resolve(name + "." + JOURNAL);
         if (!isRegistered(name, JOURNAL, file)) {
             Journal.create(file);
@@ -213,11 +216,14 @@ public final class DataDirectory implements AutoCloseable {
      *
      * @throws StorageException if its file existed before and is missing, or is damaged
      */
-    public RecordTable table(String name) throws StorageException {
-        return RecordTable.fromJournal(journal(name, RecordTable::isSnapshot));
+    public RecordTable openTable(String name) throws StorageException {
+        return RecordTable.fromJournal(openJournal(name, RecordTable::isSnapshot));
     }
 
-    /** Returns a file that the next start needs, and that was deleted or replaced since it was opened. Call it on the thread that writes. */
+    /**
+     * Returns a file that the next start needs, and that was deleted or replaced since it was opened. Call it on the
+     * thread that writes.
+     */
     Optional<Path> findDeletedFile() {
         return Stream.concat(
                         stores.stream().map(store -> store.watched),
@@ -238,9 +244,9 @@ public final class DataDirectory implements AutoCloseable {
                     "the store '" + name + "' in " + directory + " is a " + registeredKind + ", not a " + kind);
         }
         if (!Files.exists(file)) {
-            throw new StorageException(
-                    file + " is missing although this node has used it: without it the node cannot"
-                            + " know how it voted. Restore the file, or move the directory away and run 'regente node replace'");
+            throw new StorageException(file + " is missing although this node has used it: without it the node cannot"
+                    + " know how it voted. Restore the file, or move the directory away and run 'regente node "
+                    + "replace'");
         }
         return true;
     }
@@ -260,11 +266,11 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Unlocks the directory for other processes. Close its stores before. Can be called more than once. */
+    /** Unlocks the directory for other processes. Close its stores first. Can be called more than once. */
     @Override
     public synchronized void close() {
         if (lockFile.isOpen()) {
-            DiskCopyDetector.closed(directory);
+            DiskCopyDetector.renameMarkerOnShutdown(directory);
             FileBytes.close(lockFile);
             jvmLock.unlock();
         }

@@ -12,7 +12,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The owner and the stores of a data directory: a small text file that ends with the checksum of its lines, replaced atomically.
+ * The owner and the stores of a data directory: a small text file that ends with the checksum of its lines, replaced
+ * atomically.
  *
  * @param stores the kind of each store that was ever used here, by name
  */
@@ -29,7 +30,8 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         SecureRandom random = new SecureRandom();
         long identity = 0;
         while (identity == 0) {
-            identity = random.nextLong() >>> 1; // negative ones belong to nodes without a disk
+            // Negative identities are reserved for nodes without a data directory.
+            identity = random.nextLong() >>> 1;
         }
         return new DirectoryMeta(cluster, self, identity, new TreeMap<>());
     }
@@ -55,11 +57,11 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         }
         try {
             if (Files.size(file) > MAX_BYTES) {
-                throw damaged(file);
+                throw createDamagedException(file);
             }
             return parse(file, Files.readString(file));
         } catch (java.nio.charset.CharacterCodingException e) {
-            throw damaged(file);
+            throw createDamagedException(file);
         } catch (IOException e) {
             throw new StorageException("cannot read " + file, e);
         }
@@ -67,8 +69,8 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
 
     private static DirectoryMeta parse(Path file, String text) throws StorageException {
         int tail = text.lastIndexOf("crc ");
-        if (tail < 0 || !text.substring(tail).equals(checksumLine(text.substring(0, tail)))) {
-            throw damaged(file);
+        if (tail < 0 || !text.substring(tail).equals(formatChecksumLine(text.substring(0, tail)))) {
+            throw createDamagedException(file);
         }
         List<String> lines = text.substring(0, tail).lines().toList();
         if (lines.size() < 4 || !lines.get(0).equals(FORMAT)) {
@@ -82,48 +84,48 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
                 stores.put(words[1], words[2]);
             }
             return new DirectoryMeta(
-                    value(lines.get(1), "cluster "),
-                    NodeId.of(Integer.parseInt(value(lines.get(2), "node "))),
-                    Long.parseUnsignedLong(value(lines.get(3), "identity "), 16),
+                    parseValue(lines.get(1), "cluster "),
+                    NodeId.of(Integer.parseInt(parseValue(lines.get(2), "node "))),
+                    Long.parseUnsignedLong(parseValue(lines.get(3), "identity "), 16),
                     stores);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException e) {
-            throw damaged(file);
+            throw createDamagedException(file);
         }
     }
 
-    private static String value(String line, String key) {
+    private static String parseValue(String line, String key) {
         if (!line.startsWith(key)) {
             throw new IllegalArgumentException("no " + key);
         }
         return line.substring(key.length());
     }
 
-    private static StorageException damaged(Path file) {
+    private static StorageException createDamagedException(Path file) {
         return new StorageException(
                 file + " is damaged: restore it from a copy (it changes only when a store is added),"
                         + " or move the directory away and replace the node");
     }
 
-    /** Replaces the file atomically; durable on return. */
+    /** Replaces the file atomically. The new content is durable when this method returns. */
     void write(Path directory) throws StorageException {
         StringBuilder text = new StringBuilder(FORMAT).append('\n');
         text.append("cluster ").append(cluster).append('\n');
         text.append("node ").append(self.number()).append('\n');
         text.append("identity ").append(Long.toHexString(identity)).append('\n');
         stores.forEach((name, kind) -> text.append("store " + name + " " + kind + "\n"));
-        text.append(checksumLine(text.toString()));
+        text.append(formatChecksumLine(text.toString()));
         Path next = directory.resolve(FILE + ".next");
         try {
             FileBytes.create(next, StandardCharsets.UTF_8.encode(text.toString()));
             AtomicFiles.replace(next, directory.resolve(FILE));
-            // if a store in use were not listed here, it would be created again and lose its votes
+            // If a store in use were not listed here, it would be created again and lose its votes.
             AtomicFiles.makeDurable(directory);
         } catch (IOException e) {
             throw new StorageException("cannot write " + directory.resolve(FILE), e);
         }
     }
 
-    private static String checksumLine(String text) {
+    private static String formatChecksumLine(String text) {
         return String.format("crc %08x\n", FileBytes.checksum(StandardCharsets.UTF_8.encode(text)));
     }
 }

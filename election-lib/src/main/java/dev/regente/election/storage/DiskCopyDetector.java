@@ -26,18 +26,19 @@ import java.util.stream.Stream;
  * virtual machine. A copy may lack the latest votes of this node.
  *
  * <p>A marker file records its own inode number and creation time, which differ in a copy, and the
- * generation id of the virtual machine if the system shows one. The number of the device is not among these marks, because it may
- * change whenever a machine starts. What the system does not show is not compared.
+ * generation id of the virtual machine if the system shows one. The device number is not recorded, because it may
+ * change whenever a machine starts. An attribute that the operating system does not report is left out of the
+ * comparison.
  *
- * <p>The marker file is renamed at each start and each graceful shutdown. So there are two such files after an older copy was
- * written over the directory, which changes neither inode nor times.
+ * <p>The marker file is renamed at each start and each graceful shutdown. So there are two such files after an older
+ * copy was written over the directory, which changes neither inode nor times.
  */
 final class DiskCopyDetector {
     private static final String PREFIX = "marks-";
-    /** Names the file with the generation id, for systems that show it elsewhere. */
+    /** The system property that overrides the path of the file with the virtual machine's generation id. */
     static final String GENERATION_PROPERTY = "regente.generationFile";
 
-    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.storage.DiskMarks");
 
     private static final String FORMAT = "regente-marks 1";
@@ -52,36 +53,38 @@ final class DiskCopyDetector {
     private DiskCopyDetector() {}
 
     /**
-     * Compares the marks of this directory with the recorded ones, and records new ones if it was copied or has none.
+     * Compares the marker file's current attributes with those recorded in it, and writes a new marker if the directory
+     * was copied or has none.
      *
-     * @return 0 if it was never copied, as far as the marks show; otherwise the random number of the last copy
+     * @return the random number that identifies the last detected copy, or 0 if no copy was ever detected
      */
-    static long check(Path directory) throws StorageException {
+    static long detectCopy(Path directory) throws StorageException {
         try {
-            List<Path> files = find(directory);
+            List<Path> files = findMarkerFiles(directory);
             if (files.isEmpty()) {
-                write(directory, 0);
+                writeMarker(directory, 0);
                 return 0;
             }
             Path file = files.get(0);
-            Map<String, String> recorded = read(file);
-            Map<String, String> present = marks(file);
-            List<String> changed = differences(recorded, present);
+            Map<String, String> recorded = readMarker(file);
+            Map<String, String> present = readIdentifyingAttributes(file);
+            List<String> changed = findChangedAttributes(recorded, present);
             if (files.size() == 1 && recorded.containsKey("copy") && changed.isEmpty()) {
                 long known = Long.parseUnsignedLong(recorded.get("copy"), 16);
                 if (recorded.keySet().containsAll(present.keySet())) {
-                    rename(directory);
+                    renameMarker(directory);
                 } else {
                     // The system reports more attributes than before, for example with a newer Java.
-                    replace(files, known);
+                    replaceMarkers(files, known);
                 }
                 return known;
             }
             long copy = new SecureRandom().nextLong() >>> 1 | 1;
-            replace(files, copy);
+            replaceMarkers(files, copy);
             LOG.warn(
                     "{} is a copy of the directory that this node used before ({}): it may lack the latest votes"
-                            + " of the node. The node will not vote until it has heard from all other voters, so make sure that they run",
+                            + " of the node. The node will not vote until it has heard from all other voters, so make "
+                            + "sure that they run",
                     directory,
                     files.size() > 1
                             ? "another one was written over it"
@@ -95,7 +98,7 @@ final class DiskCopyDetector {
     }
 
     /** Returns the marker files. There is one, unless another directory was copied over this one. */
-    static List<Path> find(Path directory) throws IOException {
+    static List<Path> findMarkerFiles(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().startsWith(PREFIX))
                     .sorted()
@@ -104,34 +107,38 @@ final class DiskCopyDetector {
     }
 
     /** Renames the marker file, so that the marker in any earlier copy has a different name. */
-    static void rename(Path directory) throws IOException {
-        for (Path file : find(directory)) {
-            AtomicFiles.replace(file, newName(directory));
+    static void renameMarker(Path directory) throws IOException {
+        for (Path file : findMarkerFiles(directory)) {
+            AtomicFiles.replace(file, generateMarkerPath(directory));
         }
         AtomicFiles.makeDurable(directory);
     }
 
     /** Renames the marker file when the node shuts down. */
-    static void closed(Path directory) {
+    static void renameMarkerOnShutdown(Path directory) {
         try {
-            rename(directory);
+            renameMarker(directory);
         } catch (IOException | UncheckedIOException e) {
-            LOG.debug("{} keeps its marks: only the other nodes notice if a copy of it returns", directory, e);
+            LOG.debug(
+                    "cannot rename the marker file in {}, so only the other nodes would notice if this "
+                            + "directory were restored from a backup",
+                    directory,
+                    e);
         }
     }
 
-    private static void replace(List<Path> files, long copy) throws IOException {
-        write(files.get(0).getParent(), copy);
+    private static void replaceMarkers(List<Path> files, long copy) throws IOException {
+        writeMarker(files.get(0).getParent(), copy);
         for (Path old : files) {
             Files.delete(old);
         }
     }
 
-    private static Path newName(Path directory) {
+    private static Path generateMarkerPath(Path directory) {
         return directory.resolve(PREFIX + Long.toHexString(new SecureRandom().nextLong()));
     }
 
-    private static List<String> differences(Map<String, String> recorded, Map<String, String> present) {
+    private static List<String> findChangedAttributes(Map<String, String> recorded, Map<String, String> present) {
         List<String> changed = new ArrayList<>();
         present.forEach((name, value) -> {
             if (!recorded.getOrDefault(name, value).equals(value)) {
@@ -142,17 +149,17 @@ final class DiskCopyDetector {
     }
 
     /** Returns the identifying attributes of this file, as far as the system reports them. */
-    private static Map<String, String> marks(Path file) throws IOException {
+    private static Map<String, String> readIdentifyingAttributes(Path file) throws IOException {
         Map<String, String> marks = new TreeMap<>();
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (file.getFileSystem().supportedFileAttributeViews().contains("unix")) {
             marks.put("inode", Files.getAttribute(file, "unix:ino").toString());
         }
-        marks.put("changed", seconds(attributes.lastModifiedTime()));
+        marks.put("changed", formatSeconds(attributes.lastModifiedTime()));
         if (!attributes.creationTime().equals(attributes.lastModifiedTime())) {
-            marks.put("created", seconds(attributes.creationTime()));
+            marks.put("created", formatSeconds(attributes.creationTime()));
         }
-        String generation = generation(Path.of(System.getProperty(GENERATION_PROPERTY, GENERATION_FILE)));
+        String generation = readGenerationChecksum(Path.of(System.getProperty(GENERATION_PROPERTY, GENERATION_FILE)));
         if (generation != null) {
             marks.put("machine", generation);
         }
@@ -160,18 +167,21 @@ final class DiskCopyDetector {
     }
 
     /** Formats a time in whole seconds, because Java versions differ in the precision of file times. */
-    private static String seconds(FileTime time) {
+    private static String formatSeconds(FileTime time) {
         return Long.toString(Math.floorDiv(time.toMillis(), 1000L));
     }
 
-    /** The checksum of the generation id of this virtual machine, or null if the system does not show it to this user. */
-    private static String generation(Path file) {
+    /**
+     * Returns the checksum of the generation id of this virtual machine, or null if the system does not show it to this
+     * user.
+     */
+    private static String readGenerationChecksum(Path file) {
         if (!Files.isReadable(file)) {
             return null;
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES);
-            return bytes.length == 0 ? null : hex(FileBytes.checksum(ByteBuffer.wrap(bytes)));
+            return bytes.length == 0 ? null : formatHex(FileBytes.checksum(ByteBuffer.wrap(bytes)));
         } catch (IOException e) {
             LOG.warn("cannot read the generation id of this machine in {}: {}", file, e.getMessage());
             return null;
@@ -179,14 +189,14 @@ final class DiskCopyDetector {
     }
 
     /** Reads the lines of the file; returns nothing if it is damaged. */
-    private static Map<String, String> read(Path file) throws IOException {
+    private static Map<String, String> readMarker(Path file) throws IOException {
         String text;
         try (InputStream in = Files.newInputStream(file)) {
             text = new String(in.readNBytes(MAX_BYTES), StandardCharsets.ISO_8859_1);
         }
         Map<String, String> lines = new TreeMap<>();
         int tail = Math.max(0, text.lastIndexOf("crc "));
-        if (text.startsWith(FORMAT) && text.substring(tail).equals(checksumLine(text.substring(0, tail)))) {
+        if (text.startsWith(FORMAT) && text.substring(tail).equals(formatChecksumLine(text.substring(0, tail)))) {
             for (String line : text.substring(0, tail).lines().skip(1).toList()) {
                 String[] words = line.split(" ", 2);
                 lines.put(words[0], words[words.length - 1]);
@@ -195,13 +205,13 @@ final class DiskCopyDetector {
         return lines;
     }
 
-    /** Writes a new file with its own marks. A crash leaves the old file or the new one. */
-    private static void write(Path directory, long copy) throws IOException {
+    /** Writes a new marker file that records its own attributes. A crash leaves the old file or the new one. */
+    private static void writeMarker(Path directory, long copy) throws IOException {
         Path next = directory.resolve("marks.next");
         Files.deleteIfExists(next);
         Files.createFile(next, AtomicFiles.permissions(next, "rw-------"));
-        boolean hasTime = setChanged(next);
-        Map<String, String> marks = marks(next);
+        boolean hasTime = trySetFixedModificationTime(next);
+        Map<String, String> marks = readIdentifyingAttributes(next);
         if (!hasTime) {
             marks.remove("changed");
         }
@@ -209,17 +219,17 @@ final class DiskCopyDetector {
         marks.forEach(
                 (name, value) -> text.append(name).append(' ').append(value).append('\n'));
         text.append("copy ").append(Long.toHexString(copy)).append('\n');
-        text.append(checksumLine(text.toString()));
+        text.append(formatChecksumLine(text.toString()));
         try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
             FileBytes.write(channel, 0, StandardCharsets.ISO_8859_1.encode(text.toString()));
             channel.force(true);
         }
-        setChanged(next);
-        AtomicFiles.replace(next, newName(directory));
+        trySetFixedModificationTime(next);
+        AtomicFiles.replace(next, generateMarkerPath(directory));
         AtomicFiles.makeDurable(directory);
     }
 
-    private static boolean setChanged(Path file) {
+    private static boolean trySetFixedModificationTime(Path file) {
         try {
             Files.setLastModifiedTime(file, CHANGED);
             return true;
@@ -229,11 +239,11 @@ final class DiskCopyDetector {
         }
     }
 
-    private static String checksumLine(String text) {
-        return "crc " + hex(FileBytes.checksum(StandardCharsets.ISO_8859_1.encode(text))) + "\n";
+    private static String formatChecksumLine(String text) {
+        return "crc " + formatHex(FileBytes.checksum(StandardCharsets.ISO_8859_1.encode(text))) + "\n";
     }
 
-    private static String hex(int checksum) {
+    private static String formatHex(int checksum) {
         return String.format("%08x", checksum);
     }
 }

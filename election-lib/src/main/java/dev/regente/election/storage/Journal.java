@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A write-ahead log: keeps all its records in order. It is written in batches, each made durable by one fsync before the next.
+ * A write-ahead log: keeps all its records in order. It is written in batches, each made durable by one fsync before
+ * the next.
  *
- * <p>The file is preallocated in steps filled with zeros, so that most fsyncs do not change its size. It is read by a {@link
- * JournalScan}. A partial last write that no fsync confirmed is cut off and logged; any other damage is refused.
+ * <p>The file is preallocated in steps filled with zeros, so that most fsyncs do not change its size. It is read by a
+ * {@link JournalScan}. A partial last write that no fsync confirmed is cut off and logged; any other damage is refused.
  *
- * <p>A record can be a snapshot, which replaces all records before it. It becomes the first record of a new file, which replaces
- * the old file by an atomic rename.
+ * <p>A record can be a snapshot, which replaces all records before it. It becomes the first record of a new file, which
+ * replaces the old file by an atomic rename.
  */
 public final class Journal extends StoreFile {
     private static final Log LOG = Log.of(Journal.class);
@@ -44,7 +45,7 @@ public final class Journal extends StoreFile {
     /** Creates an empty journal, durable on return. */
     static void create(Path file) throws StorageException {
         try {
-            FileBytes.create(file, JournalBatch.fileHeader());
+            FileBytes.create(file, JournalBatch.createFileHeader());
         } catch (IOException e) {
             throw new StorageException("cannot create " + file, e);
         }
@@ -76,7 +77,7 @@ public final class Journal extends StoreFile {
         }
         // The previous process may have ended between a write and its fsync, or the fsync failed. The last batch may
         // then be in the system's cache but not on the disk. Write it again, because after a failed fsync the system
-        // treats its cache as written
+        // treats its cache as written.
         long last = scan.lastBatch();
         FileBytes.write(channel, last, FileBytes.read(channel, last, Math.toIntExact(end - last)));
         channel.force(true);
@@ -88,7 +89,7 @@ public final class Journal extends StoreFile {
     void write(List<Value> records) throws IOException, StorageException {
         List<byte[]> batch = new ArrayList<>();
         int bytes = 0;
-        for (Value value : records.subList(lastSnapshot(records), records.size())) {
+        for (Value value : records.subList(findLastSnapshot(records), records.size())) {
             byte[] record = ValueCodec.encode(value);
             if (isSnapshot.test(value)) {
                 writeSnapshot(record);
@@ -107,8 +108,10 @@ public final class Journal extends StoreFile {
         }
     }
 
-    /** Returns the index of the last snapshot, or 0. Records before it need not be written: it replaces them at once. */
-    private int lastSnapshot(List<Value> records) {
+    /**
+     * Returns the index of the last snapshot, or 0. Records before it need not be written: it replaces them at once.
+     */
+    private int findLastSnapshot(List<Value> records) {
         int last = records.size() - 1;
         while (last > 0 && !isSnapshot.test(records.get(last))) {
             last--;
@@ -137,8 +140,8 @@ public final class Journal extends StoreFile {
         Path next = file.resolveSibling(file.getFileName() + ".next");
         ByteBuffer batch = JournalBatch.encode(1, List.of(record));
         long size = (long) JournalBatch.SECTOR + batch.remaining();
-        // closed before the rename: some systems can neither rename nor replace an open file
-        FileBytes.create(next, JournalBatch.fileHeader(), batch);
+        // Close the files before the rename, because some systems can neither rename nor replace an open file.
+        FileBytes.create(next, JournalBatch.createFileHeader(), batch);
         channel.close();
         AtomicFiles.replace(next, file);
         watched = WatchedFile.of(file);

@@ -12,8 +12,8 @@ import java.util.List;
  * count times { length(4) record }, then zeros up to the next sector, which the checksum covers too
  * </pre>
  *
- * <p>{@code zeroSectors} counts the sectors of the batch whose content is zero. If the checksum is wrong, a reader that finds more
- * zero sectors knows that the write was partial; otherwise the batch is damaged.
+ * <p>{@code zeroSectors} counts the sectors of the batch whose content is zero. If the checksum is wrong, a reader that
+ * finds more zero sectors knows that the write was partial; otherwise the batch is damaged.
  */
 final class JournalBatch {
     /** Disks write at least this many bytes atomically. */
@@ -38,7 +38,7 @@ final class JournalBatch {
 
     private JournalBatch() {}
 
-    static ByteBuffer fileHeader() {
+    static ByteBuffer createFileHeader() {
         return ByteBuffer.allocate(SECTOR).putLong(0, FILE_MAGIC);
     }
 
@@ -53,15 +53,15 @@ final class JournalBatch {
         out.position(HEADER);
         records.forEach(record -> out.putInt(record.length).put(record));
         out.clear();
-        int zeroSectors = zeroSectors(out);
-        int checksum = payloadChecksum(out);
+        int zeroSectors = countZeroSectors(out);
+        int checksum = computePayloadChecksum(out);
         out.putInt(MAGIC).putLong(sequence).putInt((int) length).putInt(records.size());
         out.putInt(zeroSectors).putInt(checksum).putInt(FileBytes.checksum(out.slice(0, HEADER - 4)));
         return out.clear();
     }
 
     /** Decodes the header at the start of this sector; returns null if there is no valid one. */
-    static Header header(ByteBuffer sector) {
+    static Header decodeHeader(ByteBuffer sector) {
         if (sector.remaining() < HEADER
                 || sector.getInt(0) != MAGIC
                 || sector.getInt(HEADER - 4) != FileBytes.checksum(sector.slice(0, HEADER - 4))) {
@@ -72,12 +72,12 @@ final class JournalBatch {
     }
 
     /** Returns the checksum of a whole batch without its header. */
-    static int payloadChecksum(ByteBuffer batch) {
+    static int computePayloadChecksum(ByteBuffer batch) {
         return FileBytes.checksum(batch.slice(HEADER, batch.limit() - HEADER));
     }
 
     /** Counts the sectors after the first that are all zero. */
-    static int zeroSectors(ByteBuffer batch) {
+    static int countZeroSectors(ByteBuffer batch) {
         int zero = 0;
         for (int at = SECTOR; at < batch.limit(); at += SECTOR) {
             zero += isZero(batch.slice(at, Math.min(SECTOR, batch.limit() - at))) ? 1 : 0;

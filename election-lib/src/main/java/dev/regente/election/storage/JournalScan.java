@@ -11,9 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Reads a journal and decides whether its end is a partial write or damage. A batch is written only after an fsync has confirmed
- * the one before, so only the last batch can be partial: the file is too short for it, or sectors of it were never written and
- * still contain zeros. Everything else is damage and is refused: cutting it off would lose confirmed records.
+ * Reads a journal and decides whether its end is a partial write or damage. A batch is written only after an fsync has
+ * confirmed the one before, so only the last batch can be partial: the file is too short for it, or sectors of it were
+ * never written and still contain zeros. Everything else is damage and is refused: cutting it off would lose confirmed
+ * records.
  */
 final class JournalScan {
     private final Path file;
@@ -34,12 +35,12 @@ final class JournalScan {
                 && first.getLong(0) == JournalBatch.FILE_MAGIC
                 && JournalBatch.isZero(first.slice(8, JournalBatch.SECTOR - 8));
         if (!isJournal) {
-            throw damaged(0, "the file header is wrong");
+            throw createDamagedException(0, "the file header is wrong");
         }
         position = JournalBatch.SECTOR;
         lastBatch = position;
         while (readBatch()) {
-            // each call reads one batch
+            // Each call reads one batch.
         }
     }
 
@@ -63,7 +64,7 @@ final class JournalScan {
         return sequence;
     }
 
-    /** Whether a partial write follows the end. */
+    /** Returns whether a partial write follows the last complete batch. */
     boolean hasPartialWrite() {
         return partialWrite;
     }
@@ -71,36 +72,37 @@ final class JournalScan {
     private boolean readBatch() throws IOException, StorageException {
         ByteBuffer sector = FileBytes.read(channel, position, JournalBatch.SECTOR);
         if (JournalBatch.isZero(sector)) {
-            // either preallocated zeros, or the missing first sector of a partial write
+            // These zeros are either preallocated space or the missing first sector of a partial write.
             partialWrite = !isZeroFrom(position + sector.remaining());
             if (partialWrite) {
                 checkNothingFollows(position + JournalBatch.SECTOR, "a batch header is missing");
             }
             return false;
         }
-        JournalBatch.Header header = JournalBatch.header(sector);
+        JournalBatch.Header header = JournalBatch.decodeHeader(sector);
         if (header == null) {
             if (sector.remaining() < JournalBatch.HEADER) {
                 partialWrite = true;
                 return false;
             }
-            throw damaged(position, "a batch header is damaged");
+            throw createDamagedException(position, "a batch header is damaged");
         }
         if (header.sequence() != sequence + 1 || header.length() < 0) {
-            throw damaged(position, "expected batch " + (sequence + 1) + ", but found batch " + header.sequence());
+            throw createDamagedException(
+                    position, "expected batch " + (sequence + 1) + ", but found batch " + header.sequence());
         }
         if (position + header.span() > size) {
             partialWrite = true;
             return false;
         }
         ByteBuffer batch = FileBytes.read(channel, position, Math.toIntExact(header.span()));
-        if (JournalBatch.payloadChecksum(batch) != header.payloadCrc()) {
-            boolean isPartial = JournalBatch.zeroSectors(batch) > header.zeroSectors();
+        if (JournalBatch.computePayloadChecksum(batch) != header.payloadCrc()) {
+            boolean isPartial = JournalBatch.countZeroSectors(batch) > header.zeroSectors();
             if (isPartial && isZeroFrom(position + header.span())) {
                 partialWrite = true;
                 return false;
             }
-            throw damaged(position, "the checksum of batch " + header.sequence() + " is wrong");
+            throw createDamagedException(position, "the checksum of batch " + header.sequence() + " is wrong");
         }
         decode(batch.slice(JournalBatch.HEADER, header.length()), header);
         lastBatch = position;
@@ -121,16 +123,19 @@ final class JournalScan {
                 records.add(ValueCodec.decode(record));
             }
         } catch (IllegalArgumentException | java.nio.BufferUnderflowException e) {
-            throw damaged(position, "batch " + header.sequence() + " holds a record that this version cannot read");
+            throw createDamagedException(
+                    position, "batch " + header.sequence() + " holds a record that this version cannot read");
         }
     }
 
-    /** Throws if a later valid batch exists: it proves that the invalid batch was confirmed once, and is damaged now. */
+    /**
+     * Throws if a later valid batch exists: it proves that the invalid batch was confirmed once, and is damaged now.
+     */
     private void checkNothingFollows(long from, String what) throws IOException, StorageException {
         for (long offset = from; offset < size; offset += JournalBatch.SECTOR) {
-            JournalBatch.Header later = JournalBatch.header(FileBytes.read(channel, offset, JournalBatch.SECTOR));
+            JournalBatch.Header later = JournalBatch.decodeHeader(FileBytes.read(channel, offset, JournalBatch.SECTOR));
             if (later != null && later.sequence() > sequence) {
-                throw damaged(position, what + ", but batch " + later.sequence() + " follows");
+                throw createDamagedException(position, what + ", but batch " + later.sequence() + " follows");
             }
         }
     }
@@ -144,7 +149,7 @@ final class JournalScan {
         return true;
     }
 
-    private StorageException damaged(long offset, String what) {
+    private StorageException createDamagedException(long offset, String what) {
         return new StorageException(file + " is damaged at offset " + offset + ": " + what
                 + ". Nothing was changed. Move the node's data directory away and replace the node,"
                 + " or restore the file's bytes if they are known");

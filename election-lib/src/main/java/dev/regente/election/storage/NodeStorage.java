@@ -13,12 +13,15 @@ import java.util.function.Predicate;
 
 /** The stores of a running node, opened and closed together: in its data directory, or in memory if it has none. */
 public final class NodeStorage implements AutoCloseable {
-    /** Null for a node without a disk. */
+    /** The data directory, or null if the node has none. */
     private final DataDirectory directory;
 
     private final long identity;
     private final List<Store> opened = new ArrayList<>();
-    /** The stores of a node without a disk. Opened again after a failure of the node, they still have their last record. */
+    /**
+     * The stores of a node without a data directory. They keep their last record when they are reopened after a failure
+     * of the node.
+     */
     private final Map<String, Store> inMemory = new ConcurrentHashMap<>();
 
     private RecordTable table;
@@ -31,19 +34,19 @@ public final class NodeStorage implements AutoCloseable {
     /**
      * Opens the storage of a node.
      *
-     * @param data its directory; empty for a node without a disk
-     * @throws StorageException as {@link DataDirectory#open}
+     * @param data the data directory, or empty if the node has none
+     * @throws StorageException in the same cases as {@link DataDirectory#open}
      */
     public static NodeStorage open(Optional<Path> data, String cluster, NodeId self) throws StorageException {
         if (data.isEmpty()) {
-            // nodes without a disk have negative numbers
+            // A node without a data directory gets a negative identity.
             return new NodeStorage(null, new SecureRandom().nextLong() | Long.MIN_VALUE);
         }
         DataDirectory directory = DataDirectory.open(data.get(), cluster, self);
         return new NodeStorage(directory, directory.identity());
     }
 
-    /** Creates the storage of a process without a disk that has chosen its random number. */
+    /** Creates in-memory storage for a process that has already chosen its random identity. */
     public static NodeStorage inMemory(long identity) {
         return new NodeStorage(null, identity);
     }
@@ -54,13 +57,13 @@ public final class NodeStorage implements AutoCloseable {
     }
 
     /** Opens a store that keeps its last record. */
-    public Store records(String name) throws StorageException {
-        return directory == null ? inMemory(name) : closeLater(directory.records(name));
+    public Store openRecordStore(String name) throws StorageException {
+        return directory == null ? inMemory(name) : closeLater(directory.openRecordStore(name));
     }
 
     /** Opens a store that keeps all records since the last snapshot. */
     public Store journal(String name, Predicate<Value> isSnapshot) throws StorageException {
-        return closeLater(directory == null ? new MemoryStore() : directory.journal(name, isSnapshot));
+        return closeLater(directory == null ? new MemoryStore() : directory.openJournal(name, isSnapshot));
     }
 
     private Store closeLater(Store store) {
@@ -68,24 +71,27 @@ public final class NodeStorage implements AutoCloseable {
         return store;
     }
 
-    /** Opens the file that all {@linkplain #row rows} share. */
+    /** Opens the file that all {@linkplain #openRow rows} share. */
     public void openTable(String name) throws StorageException {
         if (directory != null) {
-            table = directory.table(name);
+            table = directory.openTable(name);
             closeLater(table);
         }
     }
 
     /** Opens a store that keeps its last record, in one file with all other rows. Thread-safe. */
-    public Store row(String name) throws StorageException {
-        return table == null ? inMemory(name) : table.row(name);
+    public Store openRow(String name) throws StorageException {
+        return table == null ? inMemory(name) : table.openRow(name);
     }
 
     private Store inMemory(String name) {
         return inMemory.computeIfAbsent(name, any -> new MemoryStore());
     }
 
-    /** Returns a file of the data directory that was deleted or replaced; empty if none was. Call it on the thread that writes. */
+    /**
+     * Returns a file of the data directory that was deleted or replaced; empty if none was. Call it on the thread that
+     * writes.
+     */
     public Optional<Path> findDeletedFile() {
         return directory == null ? Optional.empty() : directory.findDeletedFile();
     }

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * A store that keeps only its last record: two slots in separate 4 KiB blocks, written in turn.
  *
- * <p>A slot is {@code magic(4) sequence(8) length(4) crc32c(4) payload}; the checksum covers sequence, length and payload. Each
- * write replaces the older slot and ends with an fsync. So a crash can only damage a record that was not confirmed, and the other
- * slot still has the previous one. If both slots are damaged, the store is refused.
+ * <p>A slot is {@code magic(4) sequence(8) length(4) crc32c(4) payload}; the checksum covers sequence, length and
+ * payload. Each write replaces the older slot and ends with an fsync. So a crash can only damage a record that was not
+ * confirmed, and the other slot still has the previous one. If both slots are damaged, the store is refused.
  */
 public final class RecordStore extends StoreFile {
     private static final Log LOG = Log.of(RecordStore.class);
@@ -40,7 +40,7 @@ public final class RecordStore extends StoreFile {
     /** Creates a file without a record, durable on return. */
     static void create(Path file) throws StorageException {
         try {
-            FileBytes.create(file, block(1, new byte[0]), block(0, new byte[0]));
+            FileBytes.create(file, encodeBlock(1, new byte[0]), encodeBlock(0, new byte[0]));
         } catch (IOException e) {
             throw new StorageException("cannot create " + file, e);
         }
@@ -51,11 +51,14 @@ public final class RecordStore extends StoreFile {
         return fromChannel(file, DataDirectory.openStore(file));
     }
 
-    /** Reads the record of a store that a running node may have open, and changes nothing. Returns no record if there is none. */
+    /**
+     * Reads the record of a store that a running node may have open, and changes nothing. Returns no record if there is
+     * none.
+     */
     public static List<Value> peek(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             RecordStore store = new RecordStore(file, channel);
-            return Stream.of(store.read(0), store.read(1))
+            return Stream.of(store.readSlot(0), store.readSlot(1))
                     .filter(Objects::nonNull)
                     .max(Comparator.comparingLong(Slot::sequence))
                     .map(Slot::records)
@@ -72,8 +75,8 @@ public final class RecordStore extends StoreFile {
 
     @Override
     List<Value> load() throws IOException, StorageException {
-        Slot first = read(0);
-        Slot second = read(1);
+        Slot first = readSlot(0);
+        Slot second = readSlot(1);
         if (first == null && second == null) {
             throw new StorageException("both slots of " + file + " are damaged: this node cannot know how it voted."
                     + " Do not restore an older copy; move the directory away and replace the node");
@@ -88,25 +91,25 @@ public final class RecordStore extends StoreFile {
         }
         Slot slot = newestSlot == 0 ? first : second;
         sequence = slot.sequence();
-        // the previous process may have ended between the write and its fsync, or the fsync failed: the record may then
-        // be only in the system's cache. It must be on disk before the other slot is overwritten; see Journal
-        FileBytes.write(channel, position(newestSlot), FileBytes.read(channel, position(newestSlot), BLOCK));
+        // The previous process may have ended between the write and its fsync, or the fsync failed: the record may then
+        // be only in the system's cache. It must be on disk before the other slot is overwritten; see Journal.
+        FileBytes.write(channel, offsetOf(newestSlot), FileBytes.read(channel, offsetOf(newestSlot), BLOCK));
         channel.force(false);
         return slot.records();
     }
 
-    private static long position(int slot) {
+    private static long offsetOf(int slot) {
         return (long) slot * BLOCK;
     }
 
     /** Returns the content of a slot, or null if it is damaged. */
-    private Slot read(int slot) throws IOException {
-        ByteBuffer block = FileBytes.read(channel, position(slot), BLOCK);
+    private Slot readSlot(int slot) throws IOException {
+        ByteBuffer block = FileBytes.read(channel, offsetOf(slot), BLOCK);
         if (block.remaining() < BLOCK || block.getInt(0) != MAGIC) {
             return null;
         }
         int length = block.getInt(12);
-        if (length < 0 || length > BLOCK - HEADER || block.getInt(16) != checksum(block, length)) {
+        if (length < 0 || length > BLOCK - HEADER || block.getInt(16) != computeChecksum(block, length)) {
             return null;
         }
         byte[] payload = new byte[length];
@@ -118,14 +121,14 @@ public final class RecordStore extends StoreFile {
         }
     }
 
-    private static ByteBuffer block(long sequence, byte[] payload) {
+    private static ByteBuffer encodeBlock(long sequence, byte[] payload) {
         ByteBuffer block = ByteBuffer.allocate(BLOCK);
         block.putInt(MAGIC).putLong(sequence).putInt(payload.length).position(HEADER);
         block.put(payload).clear();
-        return block.putInt(16, checksum(block, payload.length));
+        return block.putInt(16, computeChecksum(block, payload.length));
     }
 
-    private static int checksum(ByteBuffer block, int length) {
+    private static int computeChecksum(ByteBuffer block, int length) {
         return FileBytes.checksum(block.slice(4, 12), block.slice(HEADER, length));
     }
 
@@ -140,7 +143,7 @@ public final class RecordStore extends StoreFile {
             throw new StorageException("a record of " + payload.length + " bytes for " + file
                     + " is too large: the limit is " + (BLOCK - HEADER) + "; keep large records in a journal");
         }
-        FileBytes.write(channel, position(1 - newestSlot), block(sequence + 1, payload));
+        FileBytes.write(channel, offsetOf(1 - newestSlot), encodeBlock(sequence + 1, payload));
         channel.force(false);
         sequence++;
         newestSlot = 1 - newestSlot;

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Many stores, called rows, in one {@link Journal}. Each row keeps its last record. Simultaneous writes of many rows need only one
- * fsync. The guarantees are those of the journal: a confirmed record is never lost, a partial write is dropped, and damage is
- * refused.
+ * Many stores, called rows, in one {@link Journal}. Each row keeps its last record. Simultaneous writes of many rows
+ * need only one fsync. The guarantees are those of the journal: a confirmed record is never lost, a partial write is
+ * dropped, and damage is refused.
  *
- * <p>When the file is several times larger than its rows, all rows are written as one snapshot to a new file. A row is never
- * deleted: its votes are binding for as long as the directory exists.
+ * <p>When the file is several times larger than its rows, all rows are written as one snapshot to a new file. A row is
+ * never deleted: its votes are binding for as long as the directory exists.
  *
- * <p>Only one thread may write; {@link #row} is thread-safe.
+ * <p>Only one thread may write; {@link #openRow} is thread-safe.
  */
 public final class RecordTable implements Store {
     /** The maximum number of rows. */
@@ -46,7 +46,7 @@ public final class RecordTable implements Store {
         this.minGrowth = minGrowth;
     }
 
-    /** Whether this record of the journal is a snapshot of all rows. */
+    /** Returns whether this record of the journal is a snapshot of all rows. */
     static boolean isSnapshot(Value value) {
         return value instanceof Value.Rec rec && rec.name().equals(ALL);
     }
@@ -68,9 +68,9 @@ public final class RecordTable implements Store {
         try {
             Value.Rec rec = (Value.Rec) value;
             for (Value entry : isSnapshot(rec) ? rec.seq("rows") : List.of(rec)) {
-                estimatedBytes += size(List.of((Value.Rec) entry));
-                // decoded to check it: an unreadable record is refused now and not when the row is opened
-                record((Value.Rec) entry);
+                estimatedBytes += estimateBytes(List.of((Value.Rec) entry));
+                // Decode the record, so that an unreadable one is refused now and not when the row is opened.
+                decodeRecord((Value.Rec) entry);
                 rows.put(((Value.Rec) entry).text("name"), (Value.Rec) entry);
             }
         } catch (ClassCastException | IllegalArgumentException e) {
@@ -80,25 +80,26 @@ public final class RecordTable implements Store {
         }
     }
 
-    private static Value record(Value.Rec entry) {
+    private static Value decodeRecord(Value.Rec entry) {
         return ValueCodec.decode((Value.Bytes) entry.get("record"));
     }
 
     /** Estimates the size of these entries in the file, with their names and their part of a batch. */
-    private static long size(Collection<Value.Rec> entries) {
+    private static long estimateBytes(Collection<Value.Rec> entries) {
         return entries.stream()
                 .mapToLong(entry -> ((Value.Bytes) entry.get("record")).length() + 64L)
                 .sum();
     }
 
     /**
-     * Returns a row as a store that keeps only its last record. Closing it does nothing, because the table owns the file.
+     * Returns a row as a store that keeps only its last record. Closing it does nothing, because the table owns the
+     * file.
      *
-     * @param name 1 to 64 characters
-     * @throws IllegalArgumentException for another name
+     * @param name the name of the row, of 1 to 64 characters
+     * @throws IllegalArgumentException if the name is empty or too long
      * @throws StorageException if the row is new and the table is full
      */
-    public Store row(String name) throws StorageException {
+    public Store openRow(String name) throws StorageException {
         if (name.isEmpty() || name.length() > MAX_NAME_CHARS) {
             throw new IllegalArgumentException(
                     "a row's name has 1 to " + MAX_NAME_CHARS + " characters, not " + name.length());
@@ -116,7 +117,10 @@ public final class RecordTable implements Store {
         return List.copyOf(rows.values());
     }
 
-    /** Writes these {@linkplain Store#entry entries} of rows with one fsync; of several for the same row, only the last. */
+    /**
+     * Writes these {@linkplain Store#toFileEntry entries} of rows with one fsync. If several entries belong to the same
+     * row, only the last is written.
+     */
     @Override
     public void append(List<Value> entries) throws StorageException {
         Map<String, Value.Rec> last = new LinkedHashMap<>();
@@ -131,14 +135,14 @@ public final class RecordTable implements Store {
         }
         journal.append(List.copyOf(last.values()));
         rows.putAll(last);
-        estimatedBytes += JournalBatch.roundUp(JournalBatch.HEADER + size(last.values()));
+        estimatedBytes += JournalBatch.roundUp(JournalBatch.HEADER + estimateBytes(last.values()));
         if (estimatedBytes >= minGrowth) {
             compactIfMostIsOld();
         }
     }
 
     private void compactIfMostIsOld() throws StorageException {
-        long needed = size(rows.values());
+        long needed = estimateBytes(rows.values());
         if (estimatedBytes >= GROWTH_FACTOR * needed) {
             journal.append(List.of(Value.rec(ALL).with("rows", Value.seq(rows.values(), entry -> entry))));
             estimatedBytes = needed;
@@ -168,19 +172,19 @@ public final class RecordTable implements Store {
         }
 
         @Override
-        public Value entry(Value record) {
+        public Value toFileEntry(Value record) {
             return Value.rec(ROW).with("name", name).with("record", Value.of(ValueCodec.encode(record)));
         }
 
         @Override
         public List<Value> takeRestored() {
             Value.Rec entry = rows.get(name);
-            return entry == null ? List.of() : List.of(record(entry));
+            return entry == null ? List.of() : List.of(decodeRecord(entry));
         }
 
         @Override
         public void append(List<Value> records) throws StorageException {
-            RecordTable.this.append(records.stream().map(this::entry).toList());
+            RecordTable.this.append(records.stream().map(this::toFileEntry).toList());
         }
 
         @Override

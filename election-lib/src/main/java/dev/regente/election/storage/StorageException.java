@@ -5,7 +5,10 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 
-/** Thrown if a directory or file cannot be used. The message is one line for the operator that names the file and says what to do. */
+/**
+ * Thrown if a directory or file cannot be used. The message is one line for the operator that names the file and says
+ * what to do.
+ */
 public final class StorageException extends Exception {
     private static final long serialVersionUID = 1L;
 
@@ -22,16 +25,16 @@ public final class StorageException extends Exception {
     }
 
     StorageException(String message, IOException cause) {
-        super(message + ": " + reason(cause), cause);
+        super(message + ": " + describeCause(cause), cause);
         this.inUse = false;
     }
 
-    /** Whether another process uses the directory, and may end. */
+    /** Returns whether the directory is in use by another process, so that a later attempt may succeed. */
     public boolean isInUse() {
         return inUse;
     }
 
-    private static String reason(IOException e) {
+    private static String describeCause(IOException e) {
         if (e instanceof AccessDeniedException) {
             return "permission denied";
         }
@@ -41,7 +44,7 @@ public final class StorageException extends Exception {
         if (e instanceof FileSystemException fs && fs.getReason() != null) {
             return fs.getReason();
         }
-        // some channel exceptions have no message: their class says what happened
+        // Some channel exceptions have no message: their class says what happened.
         return e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
     }
 }

@@ -4,9 +4,9 @@ import dev.regente.election.kernel.Value;
 import java.util.List;
 
 /**
- * A durable sequence of records, written in order and read once at the start. Used by one thread at a time. After a failed write
- * the content of the disk is unknown, so the store accepts no more writes in this process: a retried fsync may report success
- * although data was lost.
+ * A durable sequence of records, written in order and read once at the start. Used by one thread at a time. After a
+ * failed write the content of the disk is unknown, so the store accepts no more writes in this process: a retried fsync
+ * may report success although data was lost.
  */
 public interface Store extends AutoCloseable {
 
@@ -16,7 +16,8 @@ public interface Store extends AutoCloseable {
     /**
      * Writes these records, in this order, and returns when they are durable.
      *
-     * @throws StorageException if this write or an earlier one failed; whether the records are on the disk is then unknown
+     * @throws StorageException if this write or an earlier one failed; whether the records are on the disk is then
+     *     unknown
      */
     void append(List<Value> records) throws StorageException;
 
@@ -26,13 +27,13 @@ public interface Store extends AutoCloseable {
     }
 
     /** Converts a record of this store to the form that {@link #fileStore} accepts. */
-    default Value entry(Value record) {
+    default Value toFileEntry(Value record) {
         return record;
     }
 
     /**
-     * Returns the random number that was assigned when this disk was last found to be a copy; 0 if it never was. See
-     * {@link dev.regente.election.kernel.Restored#copy}.
+     * Returns the random number that was assigned when the data directory was last found to be a copy; 0 if it never
+     * was. See {@link dev.regente.election.kernel.Restored#copy}.
      */
     default long copy() {
         return 0;

@@ -7,11 +7,14 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A store in one file of a data directory. It is read once, when it is opened, and takes no more writes after one has failed. */
+/**
+ * A store in one file of a data directory. It is read once, when it is opened, and takes no more writes after one has
+ * failed.
+ */
 abstract class StoreFile implements Store {
     final Path file;
     FileChannel channel;
-    /** Set by the directory that contains the file. */
+    /** The value of {@link Store#copy}, which the data directory sets. */
     long copy;
 
     /** The file that the channel writes to. */
@@ -60,7 +63,7 @@ abstract class StoreFile implements Store {
             throw new StorageException(
                     "an earlier write to " + file + " failed: no further writes are accepted until the node restarts");
         }
-        // set before and cleared after the write, so that any exception leaves the store failed
+        // The flag is set before the write and cleared after it, so that any exception leaves the store failed.
         failed = true;
         try {
             write(records);

@@ -16,16 +16,16 @@ record WatchedFile(Path path, @Nullable Object key) {
     /** Watches the file that has this name now. */
     static WatchedFile of(Path path) {
         try {
-            return new WatchedFile(path, keyOf(path));
+            return new WatchedFile(path, readFileKey(path));
         } catch (IOException e) {
             return new WatchedFile(path, null);
         }
     }
 
-    /** Whether the name leads to no file any more, or to another one. */
+    /** Returns whether the file was deleted, or its path now leads to a different file. */
     boolean isGone() {
         try {
-            Object present = keyOf(path);
+            Object present = readFileKey(path);
             return key != null && !key.equals(present);
         } catch (NoSuchFileException e) {
             return true;
@@ -36,7 +36,7 @@ record WatchedFile(Path path, @Nullable Object key) {
         }
     }
 
-    private static @Nullable Object keyOf(Path path) throws IOException {
+    private static @Nullable Object readFileKey(Path path) throws IOException {
         return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
     }
 }

@@ -32,8 +32,8 @@ final class Acceptor {
     static final int EXTRA_HALF_OPEN_PER_ADDRESS = 8;
 
     /**
-     * The number of connections that the system queues until they are accepted. If the queue is full, a peer retries only after a
-     * second; a full queue of this length takes some milliseconds.
+     * The number of connections that the system queues until they are accepted. If the queue is full, a peer retries
+     * only after a second; a full queue of this length takes some milliseconds.
      */
     private static final int BACKLOG = 512;
 
@@ -55,7 +55,7 @@ final class Acceptor {
     /** Opens the port. Blocks while the name of this node is resolved. */
     void open() throws MeshException {
         Address name = mesh.config.bind();
-        InetAddress local = localAddress(mesh.config);
+        InetAddress local = resolveAndCheckBindAddress(mesh.config);
         if (local.isLoopbackAddress() && !name.isLoopback()) {
             LOG.warn(
                     "{}: the name {} resolves to {} on this machine, so no other machine can connect: choose where to"
@@ -74,22 +74,22 @@ final class Acceptor {
                     mesh.loop.selector(), SelectionKey.OP_ACCEPT, (EventLoop.Selected) selected -> accept());
         } catch (IOException e) {
             close();
-            throw cannotListen(name, e);
+            throw createListenException(name, e);
         }
     }
 
-    /** Checks the addresses, and that the port can be opened. It is free again on return. */
+    /** Checks the addresses, and that the port can be opened. The port is closed again before this method returns. */
     static void checkPort(MeshConfig config) throws MeshException {
-        InetAddress local = localAddress(config);
+        InetAddress local = resolveAndCheckBindAddress(config);
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(local, config.bind().port()));
         } catch (IOException e) {
-            throw cannotListen(config.bind(), e);
+            throw createListenException(config.bind(), e);
         }
     }
 
     /** Resolves the address at which the node listens, and checks that no plaintext would leave this machine. */
-    private static InetAddress localAddress(MeshConfig config) throws MeshException {
+    private static InetAddress resolveAndCheckBindAddress(MeshConfig config) throws MeshException {
         Address bind = config.bind();
         try {
             InetAddress local = bind.resolve()[0];
@@ -106,7 +106,7 @@ final class Acceptor {
         }
     }
 
-    private static MeshException cannotListen(Address name, IOException e) {
+    private static MeshException createListenException(Address name, IOException e) {
         return new MeshException(
                 e instanceof BindException
                         ? "cannot listen on " + name + " (" + e.getMessage()
@@ -148,7 +148,7 @@ final class Acceptor {
     }
 
     private void accept() {
-        // paused by an earlier event of the same selection
+        // An earlier event of the same selector call may have paused this acceptor.
         if (paused) {
             return;
         }
@@ -159,7 +159,7 @@ final class Acceptor {
             }
             admit(channel);
         } catch (IOException e) {
-            // most likely no file handles are left: an immediate retry would only waste processor time
+            // Most likely no file handles are left: an immediate retry would only waste processor time.
             mesh.warnings.warn(mesh.config.self(), "cannot accept connections: " + e.getMessage());
             key.interestOps(0);
             retry.start(PAUSE_NANOS);
@@ -168,18 +168,18 @@ final class Acceptor {
 
     private void admit(SocketChannel channel) {
         try {
-            makeRoom(channel.socket().getInetAddress());
+            closeOldestIfTooManyHalfOpen(channel.socket().getInetAddress());
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             mesh.add(new Link(mesh, channel, null));
         } catch (IOException e) {
-            // most likely the caller has closed the connection already
+            // Most likely the caller has closed the connection already.
             FileBytes.close(channel);
         }
     }
 
-    private void makeRoom(InetAddress caller) {
-        // in the order of their arrival
+    private void closeOldestIfTooManyHalfOpen(InetAddress caller) {
+        // The links are listed in the order of their arrival.
         List<Link> halfOpen = mesh.links().stream().filter(Link::isHalfOpen).toList();
         List<Link> ofCaller =
                 halfOpen.stream().filter(link -> caller.equals(link.caller())).toList();

@@ -10,7 +10,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The address of a node. A name is looked up again while the node is not connected, so that a node can move to another address.
+ * The address of a node. A name is looked up again while the node is not connected, so that a node can move to another
+ * address.
  *
  * @param host a name or a literal address, IPv6 without brackets
  * @param port 0 to 65535; 0 lets the system choose, for a node's own address only
@@ -31,7 +32,7 @@ public record Address(String host, int port) {
     /**
      * Reads {@code host:port} or {@code [ipv6]:port}.
      *
-     * @throws IllegalArgumentException if it is no address; the message shows the text and the expected form
+     * @throws IllegalArgumentException if the text is not an address; the message shows the text and the expected form
      */
     public static Address parse(String text) {
         int colon = text.lastIndexOf(':');
@@ -63,19 +64,19 @@ public record Address(String host, int port) {
         }
     }
 
-    /** Whether the host is an IP address, so that resolving it does not block. */
+    /** Returns whether the host is an IP address, so that resolving it does not block. */
     public boolean isLiteral() {
         return IPV4.matcher(host).matches() || host.indexOf(':') >= 0;
     }
 
-    /** Whether the host is {@code localhost} or a loopback address. Other names may also resolve to one. */
+    /** Returns whether the host is {@code localhost} or a loopback address. Other names may also resolve to one. */
     public boolean isLoopback() {
         return host.equalsIgnoreCase("localhost")
                 || host.equals("::1")
                 || (IPV4.matcher(host).matches() && host.startsWith("127."));
     }
 
-    /** Whether this JVM supports addresses of this kind. */
+    /** Returns whether this JVM supports addresses of this kind. */
     static boolean isSupported(InetAddress address) {
         if (!(address instanceof Inet6Address)) {
             return true;

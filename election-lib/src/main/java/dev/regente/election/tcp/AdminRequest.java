@@ -47,9 +47,9 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
      * Sends a request to the only peer in this configuration, and waits for the answer.
      *
      * @return the answer
-     * @throws MeshException if there is none; the message says why
+     * @throws MeshException if no answer arrives; the message says why
      */
-    public static String ask(MeshConfig config, String text) throws MeshException, InterruptedException {
+    public static String send(MeshConfig config, String text) throws MeshException, InterruptedException {
         AdminRequest question = new AdminRequest(text);
         try {
             EventLoop loop = new EventLoop("regente-question", question);
@@ -86,28 +86,28 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     }
 
     @Override
-    public String question() {
+    public String adminRequest() {
         return text;
     }
 
     @Override
-    public void answered(String received) {
+    public void onAdminAnswer(String received) {
         answer.complete(received);
     }
 
     @Override
-    public Mesh.Disk disk(NodeId peer, long identity) {
+    public Mesh.Disk compareDataDirectory(NodeId peer, long identity) {
         return Mesh.Disk.KNOWN;
     }
 
     @Override
-    public void linkUp(NodeId peer, String profile) {
+    public void onLinkUp(NodeId peer, String profile) {
         // Never called: a node answers an admin request without a greeting, so no link comes up.
     }
 
     @Override
-    public void linkDown(NodeId peer) {
-        // Never called, like linkUp.
+    public void onLinkDown(NodeId peer) {
+        // Never called, like onLinkUp.
     }
 
     @Override

@@ -36,7 +36,8 @@ final class BackgroundThread {
     /**
      * Queues a task. Returns false if the queue is full, or after {@link #close}.
      *
-     * @param onFailure gets what the task has thrown, on this thread. Called again while there is no memory for it
+     * @param onFailure receives the task's exception on the background thread. The call is repeated as long as it fails
+     *     for lack of memory
      */
     boolean execute(Runnable work, Consumer<Throwable> onFailure) {
         try {

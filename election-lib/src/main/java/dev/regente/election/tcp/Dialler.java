@@ -64,15 +64,15 @@ final class Dialler {
         lookups.close();
     }
 
-    /** Connects to the next of the peer's known targets, and looks its names up meanwhile. */
+    /** Connects to the next known socket address of the peer, and resolves the peer's host names in the background. */
     void dial(Peer peer) {
         if (!isMissing(peer) || peer.attempt != null) {
             return;
         }
-        lookUp(peer);
-        InetSocketAddress target = peer.nextTarget();
+        startDueLookups(peer);
+        InetSocketAddress target = peer.chooseNextTarget();
         if (target == null) {
-            retryLater(peer, peer.addresses.get(0).problem());
+            retryLater(peer, peer.addresses.get(0).describeProblem());
         } else {
             connect(peer, target);
         }
@@ -85,15 +85,18 @@ final class Dialler {
     void tick() {
         mesh.peers().stream()
                 .filter(peer -> isMissing(peer) && peer.attempt != null)
-                .forEach(this::lookUp);
+                .forEach(this::startDueLookups);
     }
 
     private boolean isMissing(Peer peer) {
         return !paused && !peer.isForgotten && !peer.addresses.isEmpty() && peer.link == null;
     }
 
-    /** Starts the look-ups that are due, each on a thread of its own: one that hangs delays no other. */
-    private void lookUp(Peer peer) {
+    /**
+     * Starts the look-ups that are due, each on a thread of its own, so that a hanging look-up does not delay the
+     * others.
+     */
+    private void startDueLookups(Peer peer) {
         for (PeerAddress address : peer.addresses) {
             PeerAddress.Lookup lookup = address.startLookup(mesh.loop.now());
             if (lookup != null) {
@@ -116,7 +119,7 @@ final class Dialler {
 
     private void handleLookupResult(
             Peer peer, PeerAddress address, PeerAddress.Lookup lookup, List<InetAddress> result) {
-        boolean hasNewTarget = address.finish(lookup, result);
+        boolean hasNewTarget = address.finishLookup(lookup, result);
         if (!isMissing(peer)) {
             return;
         }
@@ -128,14 +131,15 @@ final class Dialler {
             }
             dial(peer);
         } else if (peer.targets().isEmpty()) {
-            retryLater(peer, address.problem());
+            retryLater(peer, address.describeProblem());
         }
     }
 
     private void connect(Peer peer, InetSocketAddress destination) {
         InetAddress target = destination.getAddress();
         if (!mesh.config.permits(target)) {
-            String reason = peer.addressOf(destination) + " is outside this machine, and the traffic is not encrypted";
+            String reason =
+                    peer.findAddressOf(destination) + " is outside this machine, and the traffic is not encrypted";
             mesh.warnings.warn(peer.id, "not connecting to " + peer.id + ": " + reason);
             retryLater(peer, reason);
             return;
@@ -150,7 +154,7 @@ final class Dialler {
             mesh.add(link);
             peer.attempt = link;
             if (connected) {
-                link.connected();
+                link.onConnected();
             }
         } catch (UnsupportedAddressTypeException e) {
             FileBytes.close(channel);

@@ -35,7 +35,7 @@ final class Greeting {
     }
 
     /** Records that the members have been changed, so that the configured voters are no longer compared. */
-    void membersChanged() {
+    void markMembersChanged() {
         membersChanged = true;
     }
 
@@ -44,7 +44,7 @@ final class Greeting {
         return hello.facts().containsKey(MEMBERS);
     }
 
-    private Map<String, String> facts() {
+    private Map<String, String> collectSharedSettings() {
         if (!membersChanged) {
             return config.facts();
         }
@@ -62,7 +62,7 @@ final class Greeting {
                 peer,
                 config.identity(),
                 config.session(),
-                facts(),
+                collectSharedSettings(),
                 config.profile(),
                 config.channels());
     }
@@ -71,9 +71,10 @@ final class Greeting {
      * Returns why this greeting is refused, or null if it is accepted.
      *
      * @param dialled the peer that this node dialled, or null if the other side dialled
-     * @param peersChange whether the caller may be unknown here, and of any id
+     * @param peersChange whether the list of peers can change, in which case the connecting node may be unlisted and
+     *     may have any id
      */
-    String refusal(Hello hello, NodeId dialled, boolean peersChange) {
+    String findRefusalReason(Hello hello, NodeId dialled, boolean peersChange) {
         NodeId self = config.self();
         if (hello.version() != Frames.PROTOCOL_VERSION) {
             return "it speaks protocol version " + hello.version() + ", and " + self + " speaks "
@@ -124,7 +125,8 @@ final class Greeting {
             names.remove(MEMBERS);
         }
         if (config.facts().containsKey("register")) {
-            names.remove("lease"); // leases may differ: the lease store records that of the holder
+            // The lease durations may differ, because the lease store records the duration of the current holder.
+            names.remove("lease");
         }
         List<String> found = new ArrayList<>();
         for (String name : names) {

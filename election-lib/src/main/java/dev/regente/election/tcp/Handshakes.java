@@ -32,7 +32,7 @@ final class Handshakes {
             return;
         }
         boolean mayBeUnknown = peers.isChanging() || Greeting.hasChangedMembers(hello);
-        String refusal = mesh.greeting.refusal(hello, link.dialled() ? link.peer() : null, mayBeUnknown);
+        String refusal = mesh.greeting.findRefusalReason(hello, link.dialled() ? link.peer() : null, mayBeUnknown);
         if (refusal == null
                 && link.authentication().provenNodes() != null
                 && !link.authentication().provenNodes().contains(hello.from())) {
@@ -44,7 +44,7 @@ final class Handshakes {
             return;
         }
         if (refusal == null) {
-            refusal = checkDisk(hello, mayBeUnknown);
+            refusal = checkDataDirectory(hello, mayBeUnknown);
         }
         if (refusal != null) {
             refuse(link, hello.from(), refusal);
@@ -52,23 +52,23 @@ final class Handshakes {
         }
         Peer peer = peers.find(hello.from());
         if (!link.dialled()) {
-            link.send(Frames.CONTROL, Control.hello(mesh.greeting.create(peer.id)));
+            link.send(Frames.CONTROL, Control.encodeHello(mesh.greeting.create(peer.id)));
         }
         if (peer.link != null) {
             Link old = peer.link;
             if (old.hello().identity() != hello.identity()) {
-                closeUnknownDisk(peer, old);
+                closeLinkWithUnknownDirectory(peer, old);
             } else {
                 mesh.closeLink(old, "replaced by a new connection");
             }
             if (mesh.isClosing()) {
-                // the listener has stopped the node: this connection is closing already
+                // The listener has stopped the node: this connection is closing already.
                 return;
             }
         }
-        link.established();
-        peer.connected(link);
-        if (mesh.disk(hello) == Mesh.Disk.UNKNOWN) {
+        link.markEstablished();
+        peer.onConnected(link);
+        if (mesh.compareDataDirectory(hello) == Mesh.Disk.UNKNOWN) {
             mesh.warnings.warn(
                     peer.id,
                     "the data directory of " + Phrases.node(peer.id)
@@ -76,54 +76,61 @@ final class Handshakes {
                             + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
                             + " the two nodes belong to different clusters");
         }
-        mesh.listener.linkUp(peer.id, hello.profile());
+        mesh.listener.onLinkUp(peer.id, hello.profile());
     }
 
     /**
-     * Rejects a second process that claims a connected peer's id and disk, and probes the connected process. If that
-     * one is dead, its connection closes, and the second process succeeds at its next attempt. So neither a clone nor
-     * a delayed greeting can displace a live process.
+     * Rejects a second process that claims a connected peer's id and data directory, and probes the connected process.
+     * If the connected process is dead, its connection closes, and the second process succeeds at its next attempt. So
+     * neither a clone nor a delayed greeting can displace a live process.
      */
     private void rejectDuplicate(Link link, Peer peer, Hello duplicate) {
         peer.link.probe(mesh.config.times().answerNanos());
         if (peer.recordDuplicateAndCheckAlive(duplicate)) {
-            refuse(link, peer.id, cloneRefusal(peer.id));
+            refuse(link, peer.id, formatCloneRefusal(peer.id));
         } else {
             mesh.closeLink(link, "another process of it may still be connected");
         }
     }
 
-    /** The refused node compares this text to recognise that it has a clone, so the text must never change. */
-    private static String cloneRefusal(NodeId id) {
+    /** Returns the refused node compares this text to recognise that it has a clone, so the text must never change. */
+    private static String formatCloneRefusal(NodeId id) {
         return "another process is connected with the id and a copy of the data of " + id + ": stop one of them";
     }
 
-    /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
-    private void closeUnknownDisk(Peer peer, Link unknown) {
-        String reason = duplicateIdRefusal(peer.id);
+    /**
+     * Closes the connection with a process that has an unknown data directory, because a process with the peer's known
+     * directory has connected.
+     */
+    private void closeLinkWithUnknownDirectory(Peer peer, Link unknown) {
+        String reason = formatDuplicateIdRefusal(peer.id);
         warnOfRefusal(unknown, peer.id, reason);
-        unknown.send(Frames.CONTROL, Control.refused(reason));
+        unknown.send(Frames.CONTROL, Control.encodeRefusal(reason));
         unknown.closeGracefully();
         peer.link = null;
-        mesh.listener.linkDown(peer.id);
+        mesh.listener.onLinkDown(peer.id);
     }
 
-    /** Returns why a process is refused, or null. A second process with the id of a peer may have another data directory. */
-    private String checkDisk(Hello hello, boolean mayBeUnknown) {
+    /**
+     * Returns why the sender of a greeting is refused, or null if it is accepted. It is refused if another process with
+     * the same id but a different data directory is connected and takes precedence.
+     */
+    private String checkDataDirectory(Hello hello, boolean mayBeUnknown) {
         Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
         if (peer == null) {
             return "there are too many nodes";
         }
         if (peer.link != null
                 && peer.link.hello().identity() != hello.identity()
-                && (mesh.disk(hello) != Mesh.Disk.KNOWN || mesh.disk(peer.link.hello()) == Mesh.Disk.KNOWN)) {
+                && (mesh.compareDataDirectory(hello) != Mesh.Disk.KNOWN
+                        || mesh.compareDataDirectory(peer.link.hello()) == Mesh.Disk.KNOWN)) {
             peer.link.probe(mesh.config.times().answerNanos());
-            return duplicateIdRefusal(hello.from());
+            return formatDuplicateIdRefusal(hello.from());
         }
         return null;
     }
 
-    private static String duplicateIdRefusal(NodeId id) {
+    private static String formatDuplicateIdRefusal(NodeId id) {
         return "another process is connected as " + id + ": two nodes must not have one id";
     }
 
@@ -133,13 +140,13 @@ final class Handshakes {
      * @param claimed the node that the other side claims to be; null if unknown
      */
     void refuse(Link link, NodeId claimed, String why) {
-        String reason = Warnings.printable(why);
+        String reason = Warnings.toPrintable(why);
         Peer peer = peers.find(claimed);
         warnOfRefusal(link, peer == null ? null : claimed, reason);
         if (peer != null && peer.link == null) {
             peer.problem = "refused: " + reason;
         }
-        link.send(Frames.CONTROL, Control.refused(reason));
+        link.send(Frames.CONTROL, Control.encodeRefusal(reason));
         if (link.dialled()) {
             mesh.endAttempt(link, "refused: " + reason);
         }
@@ -147,29 +154,30 @@ final class Handshakes {
     }
 
     private void warnOfRefusal(Link link, NodeId peer, String reason) {
-        // kept apart from the peer's own warnings, because a caller may only pretend to be that peer
+        // Count these warnings separately from the peer's own, because the other side may only pretend to be that peer.
         String source =
                 peer == null ? Warnings.UNKNOWN_CALLERS : link.dialled() ? peer.toString() : "who calls itself " + peer;
         mesh.warnings.warn(
-                source, "refused a connection from " + (peer == null ? link.remote() : peer) + ": " + reason);
+                source,
+                "refused a connection from " + (peer == null ? link.describeRemoteAddress() : peer) + ": " + reason);
     }
 
     void handleRefusal(Link link, String reason) {
         Peer peer = peers.find(link.peer());
-        if (peer != null && mesh.listener.question() == null && !reason.equals(peer.loggedRefusal)) {
+        if (peer != null && mesh.listener.adminRequest() == null && !reason.equals(peer.loggedRefusal)) {
             peer.loggedRefusal = reason;
-            LOG.warn("{}: {} refused the connection: {}", mesh.config.self(), peer.id, Warnings.printable(reason));
+            LOG.warn("{}: {} refused the connection: {}", mesh.config.self(), peer.id, Warnings.toPrintable(reason));
         }
-        // anybody can send a refusal before the authentication
+        // Anybody can send a refusal before the authentication.
         boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
-        mesh.closeLink(link, "it refused: " + Warnings.printable(reason));
-        if (peer != null && isAuthenticated && reason.equals(cloneRefusal(mesh.config.self()))) {
-            mesh.listener.cloneIsRunning(peer.id);
+        mesh.closeLink(link, "it refused: " + Warnings.toPrintable(reason));
+        if (peer != null && isAuthenticated && reason.equals(formatCloneRefusal(mesh.config.self()))) {
+            mesh.listener.onCloneDetected(peer.id);
         }
     }
 
     /** Answers an admin request, and closes the connection. */
-    void answer(Link link, String cluster, String question) {
+    void answerAdminRequest(Link link, String cluster, String question) {
         String refusal = mesh.greeting.checkCluster(cluster);
         if (refusal != null) {
             refuse(link, AdminRequest.ASKER, refusal);
@@ -178,9 +186,11 @@ final class Handshakes {
         Set<NodeId> certified = link.authentication().tls() == null
                 ? Set.of()
                 : link.authentication().provenNodes();
-        String host = link.remote().replaceAll("^/|:[0-9]+$", "");
+        String host = link.describeRemoteAddress().replaceAll("^/|:[0-9]+$", "");
         link.send(
-                Frames.CONTROL, Control.answer(mesh.listener.asked(question, new AdminRequest.Asker(certified, host))));
+                Frames.CONTROL,
+                Control.encodeAdminAnswer(
+                        mesh.listener.answerAdminRequest(question, new AdminRequest.Asker(certified, host))));
         link.closeGracefully();
     }
 }

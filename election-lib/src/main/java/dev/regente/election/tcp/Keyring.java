@@ -12,8 +12,9 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * The current keys or certificates of this node. Reads the files again when they change; if the new ones cannot be used, it logs
- * why and keeps the old ones. Warns of a certificate that expires. Used on the event loop only, except for {@link #load}.
+ * The current keys or certificates of this node. Reads the files again when they change; if the new ones cannot be
+ * used, it logs why and keeps the old ones. Warns of a certificate that expires. Used on the event loop only, except
+ * for {@link #load}.
  */
 final class Keyring {
     private static final Log LOG = Log.of(Mesh.class);
@@ -27,7 +28,9 @@ final class Keyring {
     private boolean checking;
     private String lastExpiryWarning = "";
 
-    /** Modification times and sizes of the files when they were read; used on the background thread once the loop runs. */
+    /**
+     * Modification times and sizes of the files when they were read; used on the background thread once the loop runs.
+     */
     private volatile String loadedState;
 
     Keyring(Mesh mesh) {
@@ -62,23 +65,26 @@ final class Keyring {
     void tick() {
         if (current != null) {
             current.expiry()
-                    .flatMap(expiry -> expiry.warning(Instant.ofEpochMilli(NanoClock.wallMillis())))
+                    .flatMap(expiry -> expiry.formatWarningIfDue(Instant.ofEpochMilli(NanoClock.wallMillis())))
                     .ifPresent(this::warnOfExpiry);
         }
         if (source != null && !checking && ++ticks >= TICKS_BETWEEN_CHECKS) {
             ticks = 0;
-            checking = thread.execute(this::reloadIfChanged, e -> keepCurrent("the files cannot be reloaded: " + e));
+            checking = thread.execute(
+                    this::reloadIfChanged, e -> warnAndKeepCurrent("the files cannot be reloaded: " + e));
         }
     }
 
     private void warnOfExpiry(String warning) {
         if (!warning.equals(lastExpiryWarning)) {
             lastExpiryWarning = warning;
-            LOG.warn("{}: {}", mesh.config.logName(), Warnings.printable(warning));
+            LOG.warn("{}: {}", mesh.config.logName(), Warnings.toPrintable(warning));
         }
     }
 
-    /** Runs on the background thread, because disks may be slow. */
+    /**
+     * Reloads the credentials if their files have changed. Runs on the background thread, because disks may be slow.
+     */
     private void reloadIfChanged() {
         String now = readFileState();
         if (now.equals(loadedState)) {
@@ -88,13 +94,13 @@ final class Keyring {
         try {
             Credentials fresh = read();
             loadedState = now;
-            mesh.loop.execute(() -> use(fresh));
+            mesh.loop.execute(() -> switchCredentials(fresh));
         } catch (CredentialException e) {
-            keepCurrent(e.getMessage());
+            warnAndKeepCurrent(e.getMessage());
         }
     }
 
-    private void keepCurrent(String why) {
+    private void warnAndKeepCurrent(String why) {
         mesh.loop.execute(() -> {
             checking = false;
             mesh.warnings.warn(mesh.config.self(), "keeps using its current keys, because " + why);
@@ -116,7 +122,7 @@ final class Keyring {
         return text.toString();
     }
 
-    private void use(Credentials fresh) {
+    private void switchCredentials(Credentials fresh) {
         checking = false;
         current = fresh;
         LOG.info("{} has read its keys again: {}", mesh.config.self(), fresh);

@@ -90,14 +90,14 @@ final class Link implements EventLoop.Selected {
         this.paced = new PacedQueue(out, MAX_QUEUED, mesh.loop::now);
         this.caller = dialled ? null : channel.socket().getInetAddress();
         this.authentication = PeerAuthentication.of(mesh, this, channel);
-        this.state = dialled ? State.CONNECTING : firstState();
+        this.state = dialled ? State.CONNECTING : chooseInitialState();
         this.key =
                 channel.register(mesh.loop.selector(), dialled ? SelectionKey.OP_CONNECT : SelectionKey.OP_READ, this);
-        this.deadline = mesh.loop.timer(this::timedOut);
+        this.deadline = mesh.loop.timer(this::onTimeout);
         deadline.start(mesh.config.times().greetingNanos());
     }
 
-    private State firstState() {
+    private State chooseInitialState() {
         return authentication.isRequired() ? State.PROVING : State.GREETING;
     }
 
@@ -122,7 +122,7 @@ final class Link implements EventLoop.Selected {
         return caller;
     }
 
-    /** Whether this is an accepted connection whose greeting is not finished, or that is closing. */
+    /** Returns whether this is an accepted connection whose greeting is not finished, or that is closing. */
     boolean isHalfOpen() {
         return !dialled && state != State.UP;
     }
@@ -133,7 +133,7 @@ final class Link implements EventLoop.Selected {
     }
 
     /** Returns the remote address, for logs. */
-    String remote() {
+    String describeRemoteAddress() {
         try {
             return String.valueOf(channel.getRemoteAddress());
         } catch (IOException e) {
@@ -144,13 +144,14 @@ final class Link implements EventLoop.Selected {
     @Override
     public void ready(SelectionKey selected) {
         if (state == State.CLOSED) {
-            // closed by an earlier event of the same selection: the key would throw
+            // An earlier event of the same selector call has closed this link, so using the key would throw an
+            // exception.
             return;
         }
         try {
             if (state == State.CONNECTING) {
                 if (channel.finishConnect()) {
-                    connected();
+                    onConnected();
                 }
                 return;
             }
@@ -159,7 +160,7 @@ final class Link implements EventLoop.Selected {
                 return;
             }
             if (state == State.LEAVING && selected.isReadable()) {
-                discard();
+                discardInput();
             }
             if (isOpen() && selected.isReadable()) {
                 read();
@@ -170,27 +171,27 @@ final class Link implements EventLoop.Selected {
         } catch (ConnectException e) {
             mesh.closeLink(this, "connection refused");
         } catch (IOException e) {
-            failed(e);
+            handleIoFailure(e);
         }
     }
 
-    void failed(IOException e) {
+    void handleIoFailure(IOException e) {
         if (e instanceof SSLException broken) {
             String reason = TlsFailure.describe(broken);
-            mesh.warnings.warn(peer, "closing the connection with " + peerOrAddress() + ": " + reason);
+            mesh.warnings.warn(peer, "closing the connection with " + describePeer() + ": " + reason);
             mesh.closeLink(this, reason);
         } else {
             mesh.closeLink(this, e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage());
         }
     }
 
-    private String peerOrAddress() {
-        return peer == null ? remote() : peer.toString();
+    private String describePeer() {
+        return peer == null ? describeRemoteAddress() : peer.toString();
     }
 
-    /** The TCP connection is established; the dialling side sends first. */
-    void connected() {
-        state = firstState();
+    /** Called when the TCP connection is established. The dialling side sends first. */
+    void onConnected() {
+        state = chooseInitialState();
         key.interestOps(SelectionKey.OP_READ);
         if (state == State.PROVING) {
             authentication.start();
@@ -199,14 +200,14 @@ final class Link implements EventLoop.Selected {
         }
     }
 
-    /** Adds a tag to all later frames, and expects one in each that arrives. */
+    /** Adds an authentication tag to each later outgoing frame, and requires a tag in each incoming frame. */
     void authenticateFrames(FrameAuthenticator outgoing, FrameAuthenticator incoming) {
-        out.authenticate(outgoing);
-        in.authenticate(incoming);
+        out.enableAuthentication(outgoing);
+        in.enableAuthentication(incoming);
     }
 
-    /** Both sides are authenticated; the dialling side sends its greeting. */
-    void authenticated() {
+    /** Called when both sides are authenticated. The dialling side then sends its greeting. */
+    void onAuthenticated() {
         if (authentication.isOutdated()) {
             mesh.closeLink(this, "its key or certificate is no longer valid here");
             return;
@@ -218,12 +219,12 @@ final class Link implements EventLoop.Selected {
     }
 
     private void sendHello() {
-        String question = mesh.listener.question();
+        String question = mesh.listener.adminRequest();
         send(
                 Frames.CONTROL,
                 question == null
-                        ? Control.hello(mesh.greeting.create(peer))
-                        : Control.question(mesh.config.cluster(), question));
+                        ? Control.encodeHello(mesh.greeting.create(peer))
+                        : Control.encodeAdminRequest(mesh.config.cluster(), question));
     }
 
     /** Sets the operations that the selector reports during the authentication. */
@@ -243,7 +244,7 @@ final class Link implements EventLoop.Selected {
             if (count > 0) {
                 handleFrames();
             }
-            // TLS may have buffered more bytes, which the selector does not report
+            // TLS may have buffered more bytes, which the selector does not report.
         } while (authentication.tls() != null && count > 0 && isOpen() && ++reads < MAX_READS);
         if (!isOpen()) {
             return;
@@ -262,13 +263,13 @@ final class Link implements EventLoop.Selected {
             try {
                 read();
             } catch (IOException e) {
-                failed(e);
+                handleIoFailure(e);
             }
         }
     }
 
     /** Discards incoming bytes until the end of the stream. */
-    private void discard() throws IOException {
+    private void discardInput() throws IOException {
         ByteBuffer discarded = ByteBuffer.allocate(DISCARD_BYTES);
         int count = channel.read(discarded);
         if (count < 0) {
@@ -300,7 +301,8 @@ final class Link implements EventLoop.Selected {
                 handleFrame(in.channel(), payload);
             }
         } catch (MalformedMessage e) {
-            mesh.warnings.warn(peer, "closing the connection with " + remote() + ": it sent " + e.getMessage());
+            mesh.warnings.warn(
+                    peer, "closing the connection with " + describeRemoteAddress() + ": it sent " + e.getMessage());
             mesh.closeLink(this, "it sent " + e.getMessage());
         }
     }
@@ -311,7 +313,7 @@ final class Link implements EventLoop.Selected {
         } else if (state != State.UP) {
             throw new MalformedMessage("a message before its greeting");
         } else if (number == peerPartsChannel) {
-            Optional<byte[]> message = parts.join(payload);
+            Optional<byte[]> message = parts.addPart(payload);
             if (message.isPresent()) {
                 deliver(parts.channel(), message.get());
             }
@@ -322,13 +324,13 @@ final class Link implements EventLoop.Selected {
 
     private void deliver(int number, byte[] payload) throws MalformedMessage {
         if (number <= receivers.size() && receivers.get(number - 1) != null) {
-            receivers.get(number - 1).received(peer, payload);
+            receivers.get(number - 1).onMessage(peer, payload);
         }
     }
 
     private void handleControl(byte[] payload) throws MalformedMessage {
         ByteReader reader = new ByteReader(payload);
-        switch (reader.u8()) {
+        switch (reader.readByte()) {
             case Control.KEY_OPEN, Control.KEY_ACCEPT, Control.KEY_PROOF -> authentication.handleHandshake(payload);
             case Control.HELLO -> {
                 if (refuseIfUnauthenticated()) {
@@ -347,24 +349,25 @@ final class Link implements EventLoop.Selected {
                 if (state != State.GREETING || dialled) {
                     throw new MalformedMessage("an unexpected admin request");
                 }
-                mesh.handshakes.answer(this, reader.text(Control.MAX_REASON), reader.text(Control.MAX_ANSWER));
+                mesh.handshakes.answerAdminRequest(
+                        this, reader.readText(Control.MAX_REASON), reader.readText(Control.MAX_ANSWER));
             }
             case Control.ANSWER -> {
-                if (mesh.listener.question() == null) {
+                if (mesh.listener.adminRequest() == null) {
                     throw new MalformedMessage("an admin response although no request was sent");
                 }
-                mesh.listener.answered(reader.text(Control.MAX_ANSWER));
+                mesh.listener.onAdminAnswer(reader.readText(Control.MAX_ANSWER));
             }
-            case Control.REFUSED -> mesh.handshakes.handleRefusal(this, reader.text(Control.MAX_REASON));
+            case Control.REFUSED -> mesh.handshakes.handleRefusal(this, reader.readText(Control.MAX_REASON));
             case Control.PROBE -> {
                 if (state != State.UP) {
                     throw new MalformedMessage("a probe before its greeting");
                 }
-                send(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER));
+                send(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER));
             }
             case Control.PROBE_ANSWER -> {
                 reader.expectEnd();
-                paced.probeAnswered();
+                paced.onProbeAnswered();
                 flushAfterEvent();
                 answeredProbes++;
             }
@@ -388,21 +391,21 @@ final class Link implements EventLoop.Selected {
     }
 
     /** Marks the connection as up, after the greeting has been accepted. */
-    void established() {
+    void markEstablished() {
         state = State.UP;
         peer = hello.from();
         deadline.stop();
-        in.maxFrame(Frames.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
+        in.setMaxFrame(Frames.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
         receivers = hello.channels().stream().map(mesh::receiver).toList();
         peerPartsChannel = hello.channels().indexOf(Parts.CHANNEL) + 1;
         if (peerPartsChannel > 0) {
-            paced.splitOn(mesh.config.channels().indexOf(Parts.CHANNEL) + 1);
+            paced.enableSplitting(mesh.config.channels().indexOf(Parts.CHANNEL) + 1);
         }
     }
 
     /**
-     * Called about once a second. Probes a peer that has not answered a message, and occasionally an idle one: TCP alone may need
-     * minutes to detect a cut.
+     * Called about once a second. Probes a peer that has not answered a message, and occasionally an idle one: TCP
+     * alone may need minutes to detect a broken connection.
      */
     void tick(int maxSilentTicks, long answerWithinNanos) {
         quietTicks = receivedSinceTick ? 0 : quietTicks + 1;
@@ -426,7 +429,7 @@ final class Link implements EventLoop.Selected {
         if (!probing) {
             probing = true;
             deadline.start(withinNanos);
-            paced.probe();
+            paced.sendProbe();
             flushAfterEvent();
         }
     }
@@ -442,7 +445,10 @@ final class Link implements EventLoop.Selected {
         return true;
     }
 
-    /** Queues a message of an attached protocol, which those of {@link #send} overtake. Returns false if it does not fit. */
+    /**
+     * Queues a low-priority message of an attached protocol. Messages that are queued by {@link #send} overtake it.
+     * Returns false if the queue is full.
+     */
     boolean sendPaced(int number, byte[] payload) {
         if (!paced.add(number, payload)) {
             return false;
@@ -467,7 +473,7 @@ final class Link implements EventLoop.Selected {
         try {
             flush();
         } catch (IOException e) {
-            failed(e);
+            handleIoFailure(e);
         }
     }
 
@@ -484,8 +490,8 @@ final class Link implements EventLoop.Selected {
     }
 
     /**
-     * Closes the connection gracefully: sends the last frames, then waits briefly until the peer has closed too. Closing at once
-     * could lose these frames: a socket that is closed with unread input resets the connection.
+     * Closes the connection gracefully: sends the last frames, then waits briefly until the peer has closed too.
+     * Closing at once could lose these frames: a socket that is closed with unread input resets the connection.
      */
     void closeGracefully() {
         if (state == State.CONNECTING || (state == State.PROVING && authentication.isTlsHandshaking())) {
@@ -498,7 +504,7 @@ final class Link implements EventLoop.Selected {
         flushAfterEvent();
     }
 
-    private void timedOut() {
+    private void onTimeout() {
         String late = state == State.CONNECTING
                 ? "no answer in time"
                 : "no answer in time: the handshake took more than "

@@ -23,9 +23,10 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds free ports for nodes that all run on one machine, in a test or a demonstration. The ports are below the ephemeral ranges:
- * otherwise an outgoing connection could get the port of a node that is down, and the node could not restart. Processes of one user avoid
- * each other's ports, through locks on the bytes of an empty temporary file. Other programs do not: start the nodes at once. Thread-safe.
+ * Finds free ports for nodes that all run on one machine, in a test or a demonstration. The ports are below the
+ * ephemeral ranges: otherwise an outgoing connection could get the port of a node that is down, and the node could not
+ * restart. Processes of one user avoid each other's ports, through locks on the bytes of an empty temporary file. Other
+ * programs do not respect these locks, so start the nodes soon after finding the ports. Thread-safe.
  */
 public final class LoopbackPorts {
     private static final int LOWEST = 20_000;
@@ -49,7 +50,7 @@ public final class LoopbackPorts {
         int start = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
         for (int i = 0; i < HIGHEST - LOWEST && found.size() < count; i++) {
             int port = LOWEST + (start - LOWEST + i) % (HIGHEST - LOWEST);
-            if (reserve(port)) {
+            if (tryReserve(port)) {
                 found.add(port);
             }
         }
@@ -72,7 +73,7 @@ public final class LoopbackPorts {
      * Returns peers on ephemeral ports, for nodes that never restart. Such ports do not collide with the fixed ports
      * of other programs.
      */
-    public static String ephemeralPeers(int count) throws IOException {
+    public static String findEphemeralPeers(int count) throws IOException {
         Set<Integer> ports = new HashSet<>();
         while (ports.size() < count) {
             try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -88,8 +89,8 @@ public final class LoopbackPorts {
                 .collect(Collectors.joining(","));
     }
 
-    /** Returns false if the port is in use, or this process or another one has reserved it. */
-    private static boolean reserve(int port) {
+    /** Reserves a port. Returns false if the port is in use, or this process or another one has reserved it. */
+    private static boolean tryReserve(int port) {
         try {
             if (locks == null || !locks.isOpen()) {
                 Path file = Path.of(
@@ -112,7 +113,8 @@ public final class LoopbackPorts {
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException | InvalidPathException e) {
-            return isFree(port); // without the file, a free port is still very likely to stay free
+            // Even without the lock file, a free port is very likely to stay free.
+            return isFree(port);
         }
     }
 

@@ -24,9 +24,9 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a node: one with each peer, dialled by the node with the higher id. Both sides first send a greeting. A
- * message is dropped if there is no connection or its queue is full: this class never blocks and never sends a message again. The
- * end of a connection is reported at once.
+ * The connections of a node: one with each peer, dialled by the node with the higher id. Both sides first send a
+ * greeting. A message is dropped if there is no connection or its queue is full: this class never blocks and never
+ * sends a message again. The end of a connection is reported at once.
  *
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
  */
@@ -36,62 +36,64 @@ public final class Mesh {
 
     private static final int MAX_SILENT_TICKS = 10;
 
-    /** The result of a comparison of a peer's disk with the known one. */
+    /**
+     * The result of comparing the identity of a peer's data directory (its <em>disk</em>) with the recorded identity.
+     */
     public enum Disk {
-        /** The peer has the known disk. */
+        /** The peer has the recorded data directory. */
         KNOWN,
-        /** No disk of this peer is known yet. */
+        /** No data directory of this peer has been recorded yet. */
         FIRST,
-        /** The peer has another disk than the known one, so its votes do not count. */
+        /** The peer has a different data directory from the recorded one, so its votes do not count. */
         UNKNOWN
     }
 
     /** Receives connections and messages. Called on the loop. */
     public interface Listener {
-        /** Compares a peer's disk with the known one, by the disk's random number. */
-        default Disk disk(NodeId peer, long identity) {
+        /** Compares the random number that identifies a peer's data directory with the recorded one. */
+        default Disk compareDataDirectory(NodeId peer, long identity) {
             return Disk.FIRST;
         }
 
         /** Called about once a second. */
         default void tick() {}
 
-        /** A peer has connected and sent this profile. */
-        void linkUp(NodeId peer, String profile);
+        /** Called when a peer has connected and sent its profile (its role and priority). */
+        void onLinkUp(NodeId peer, String profile);
 
-        /** The connection with a peer was lost. */
-        void linkDown(NodeId peer);
+        /** Called when the connection with a peer was lost. */
+        void onLinkDown(NodeId peer);
 
         /**
          * Called when a peer has refused this node, because another live process with a copy of the same data
          * directory is connected to that peer.
          */
-        default void cloneIsRunning(NodeId toldBy) {}
+        default void onCloneDetected(NodeId toldBy) {}
 
         /**
          * Answers the request of an authenticated admin client. Returns an empty text if this node cannot handle it.
          */
-        default String asked(String question, AdminRequest.Asker asker) {
+        default String answerAdminRequest(String question, AdminRequest.Asker asker) {
             return "";
         }
 
         /** Returns the admin request to send instead of a greeting; null if this side is a node. */
-        default @Nullable String question() {
+        default @Nullable String adminRequest() {
             return null;
         }
 
-        /** Receives the answer to the admin request that {@link #question} returned. */
-        default void answered(String answer) {}
+        /** Receives the answer to the admin request that {@link #adminRequest} returned. */
+        default void onAdminAnswer(String answer) {}
     }
 
     /** Receives the messages of one channel. Called on the loop. */
     public interface Receiver {
         /**
-         * A message has arrived.
+         * Called when a message has arrived.
          *
-         * @throws MalformedMessage to close the connection, with a warning
+         * @throws MalformedMessage if the message is invalid; the mesh then logs a warning and closes the connection
          */
-        void received(NodeId from, byte[] payload) throws MalformedMessage;
+        void onMessage(NodeId from, byte[] payload) throws MalformedMessage;
     }
 
     final EventLoop loop;
@@ -132,9 +134,11 @@ public final class Mesh {
     }
 
     /**
-     * Reads the keys or certificates, and opens the port if this node accepts connections. Blocks while the name of this node is resolved.
+     * Reads the keys or certificates, and opens the port if this node accepts connections. Blocks while the name of
+     * this node is resolved.
      *
-     * @throws MeshException if the port is in use, a key cannot be used, or plaintext would leave this machine without permission
+     * @throws MeshException if the port is in use, a key cannot be used, or plaintext would leave this machine without
+     *     permission
      */
     public void open(boolean accepts) throws MeshException {
         try {
@@ -148,11 +152,12 @@ public final class Mesh {
     }
 
     /**
-     * Checks what {@link #open} needs: the keys or certificates, the addresses and the port, which is free again on return.
+     * Checks what {@link #open} needs: the keys or certificates, the addresses and the port, which is free again on
+     * return.
      *
-     * @throws MeshException as {@link #open}
+     * @throws MeshException in the same cases as {@link #open}
      */
-    public static void check(MeshConfig config) throws MeshException {
+    public static void checkConfiguration(MeshConfig config) throws MeshException {
         try {
             if (config.credentials().isPresent()) {
                 config.credentials().get().load(config.cluster(), config.self());
@@ -163,8 +168,10 @@ public final class Mesh {
         Acceptor.checkPort(config);
     }
 
-    /** Sets the receiver of a channel. Call it before the start; messages on a channel without a receiver are dropped. */
-    public void receive(String channel, Receiver receiver) {
+    /**
+     * Sets the receiver of a channel. Call it before the start; messages on a channel without a receiver are dropped.
+     */
+    public void setReceiver(String channel, Receiver receiver) {
         receivers.put(channel, receiver);
     }
 
@@ -178,7 +185,7 @@ public final class Mesh {
     }
 
     /** Returns the time at which this node's certificate expires; empty if it has none. Can be called on any thread. */
-    public Optional<Instant> certificateEnd() {
+    public Optional<Instant> certificateExpiry() {
         Credentials current = keyring.current();
         return current == null ? Optional.empty() : current.expiry().map(CertificateExpiry::end);
     }
@@ -221,7 +228,7 @@ public final class Mesh {
 
     /** Replaces the configured peers, because the members of the cluster were changed. */
     public void changeMembers(Map<NodeId, Address> listed) {
-        greeting.membersChanged();
+        greeting.markMembersChanged();
         if (!closing) {
             peers.replace(listed);
         }
@@ -229,19 +236,19 @@ public final class Mesh {
 
     /**
      * Makes this node also dial missing peers with higher ids. If the members can change, such a peer may not know
-     * this node, because it has an old disk or has removed this node.
+     * this node, because it has an old data directory or has removed this node.
      */
     public void dialAllPeers() {
         peers.dialAll();
     }
 
-    /** Whether this peer is connected and has this channel. */
+    /** Returns whether this peer is connected and has this channel. */
     public boolean hasChannel(NodeId id, String channel) {
         Peer peer = peers.find(id);
         return peer != null && peer.link != null && peer.link.hello().channels().contains(channel);
     }
 
-    /** Returns the identity of the disk with which this peer is connected; 0 if it is not connected. */
+    /** Returns the identity of the data directory that this peer uses, or 0 if the peer is not connected. */
     public long connectedDisk(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().identity();
@@ -254,7 +261,7 @@ public final class Mesh {
     }
 
     /** Returns the connected peers that do not have this channel. */
-    public List<NodeId> connectedWithout(String channel) {
+    public List<NodeId> findPeersWithoutChannel(String channel) {
         return peers.all().stream()
                 .filter(peer ->
                         peer.link != null && !peer.link.hello().channels().contains(channel))
@@ -264,21 +271,21 @@ public final class Mesh {
 
     /** Sends a message on a channel, numbered from 1. Returns false if the message was dropped. */
     public boolean send(NodeId to, int channel, byte[] payload) {
-        Link link = linkFor(to, payload);
+        Link link = findLinkFor(to, payload);
         return link != null && link.send(channel, payload);
     }
 
     /**
-     * Sends a message that must not delay those of {@link #send}: it waits here until the link has room. Such messages keep their order
-     * among themselves. Returns false if the message was dropped.
+     * Sends a low-priority message, which stays queued until the connection has room, so that it cannot delay the
+     * messages of {@link #send}. Low-priority messages keep their order. Returns false if the message was dropped.
      */
     public boolean sendPaced(NodeId to, int channel, byte[] payload) {
-        Link link = linkFor(to, payload);
+        Link link = findLinkFor(to, payload);
         return link != null && link.sendPaced(channel, payload);
     }
 
     /** Returns the connection that can carry this message, or null. */
-    private Link linkFor(NodeId to, byte[] payload) {
+    private Link findLinkFor(NodeId to, byte[] payload) {
         Peer peer = peers.find(to);
         if (payload.length >= Frames.MAX_FRAME) {
             warnings.warn(
@@ -299,14 +306,14 @@ public final class Mesh {
         }
     }
 
-    /** Whether this peer is connected. */
+    /** Returns whether this peer is connected. */
     public boolean isUp(NodeId id) {
         Peer peer = peers.find(id);
         return peer != null && peer.link != null;
     }
 
     /** Returns the link state of each peer: {@code connected}, or in a few words why not. */
-    public Map<NodeId, String> describe() {
+    public Map<NodeId, String> describeLinks() {
         Map<NodeId, String> states = new TreeMap<>();
         peers.all().forEach(peer -> states.put(peer.id, describe(peer)));
         return states;
@@ -316,11 +323,13 @@ public final class Mesh {
         if (peer.link == null) {
             return peer.problem;
         }
-        return disk(peer.link.hello()) == Disk.UNKNOWN ? "connected with an unknown disk" : CONNECTED;
+        return compareDataDirectory(peer.link.hello()) == Disk.UNKNOWN
+                ? "connected with an unknown disk (a different data directory), so it cannot vote"
+                : CONNECTED;
     }
 
-    Disk disk(Hello hello) {
-        return listener.disk(hello.from(), hello.identity());
+    Disk compareDataDirectory(Hello hello) {
+        return listener.compareDataDirectory(hello.from(), hello.identity());
     }
 
     /** Cuts all connections, like a pulled cable, or makes new ones again. For tests and demonstrations. */
@@ -364,7 +373,10 @@ public final class Mesh {
         runIfAllClosed();
     }
 
-    /** Closes all sockets at once after a failure, without calling the listener: the state of this mesh may be half changed. */
+    /**
+     * Closes all sockets at once after a failure, without calling the listener: the state of this mesh may be half
+     * changed.
+     */
     public void abandon() {
         closing = true;
         acceptor.close();
@@ -415,7 +427,7 @@ public final class Mesh {
         if (wasUp && peer != null && peer.link == link) {
             peer.link = null;
             dialler.retryLater(peer, reason);
-            listener.linkDown(peer.id);
+            listener.onLinkDown(peer.id);
         }
         runIfAllClosed();
     }

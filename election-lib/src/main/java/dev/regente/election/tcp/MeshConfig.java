@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param identity the random number of the data directory
  * @param session a random number of this process
  * @param facts the settings that must be equal on all nodes, by name
- * @param profile a text about this node for the listeners of its peers
+ * @param profile the role and priority of this node, as a text that is sent to its peers
  * @param channels the names of the channels; a channel has the same name on all nodes that use it
  * @param insecure whether plaintext may leave this machine
  * @param credentials the keys or certificates; empty for plaintext
@@ -45,15 +45,18 @@ public record MeshConfig(
     /**
      * The time limits.
      *
-     * @param greetingNanos from the first packet of a connection to the end of the greeting
-     * @param answerNanos until a silent peer answers a probe
-     * @param tickNanos between two checks of connections and keys
+     * @param greetingNanos the time allowed from the first packet of a connection to the end of the greeting
+     * @param answerNanos the time allowed for a silent peer to answer a probe
+     * @param tickNanos the time between two checks of connections and keys
      */
     public record Times(long greetingNanos, long answerNanos, long tickNanos) {
         /** The default limits: 2 s for the greeting, 1 s for an answer, 1 s between checks. */
         public static final Times DEFAULT = new Times(2_000_000_000, 1_000_000_000, 1_000_000_000);
 
-        /** The default limits, or longer ones if a round trip may take this long. A new connection needs three round trips. */
+        /**
+         * Returns the default limits, or longer ones if a round trip of {@code nanos} requires them. A new connection
+         * needs three round trips.
+         */
         public static Times forRoundTrip(long nanos) {
             return new Times(
                     Math.max(DEFAULT.greetingNanos, 4 * nanos),
@@ -83,20 +86,20 @@ public record MeshConfig(
 
     /** Returns a copy with these channels. */
     public MeshConfig withChannels(List<String> names) {
-        return with(bind, names, credentials);
+        return copyWith(bind, names, credentials);
     }
 
     /** Returns a copy whose nodes prove who they are with this key. */
     public MeshConfig withKey(CredentialSource key) {
-        return with(bind, channels, Optional.of(key));
+        return copyWith(bind, channels, Optional.of(key));
     }
 
     /** Returns a copy that listens on this port. */
     public MeshConfig withPort(int port) {
-        return with(new Address(bind.host(), port), channels, credentials);
+        return copyWith(new Address(bind.host(), port), channels, credentials);
     }
 
-    private MeshConfig with(Address local, List<String> names, Optional<CredentialSource> keys) {
+    private MeshConfig copyWith(Address local, List<String> names, Optional<CredentialSource> keys) {
         return new MeshConfig(
                 cluster, self, local, peers, identity, session, facts, profile, names, insecure, keys, times);
     }
@@ -111,13 +114,14 @@ public record MeshConfig(
         if (!permits(resolved)) {
             String remedy = credentials.isPresent()
                     ? "a shared key authenticates the traffic, but does not encrypt it: use certificates (--tls-cert),"
-                    : "the traffic is not encrypted: use loopback addresses, a key (--key) or certificates (--tls-cert),";
+                    : "the traffic is not encrypted: use loopback addresses, a key (--key) or certificates "
+                            + "(--tls-cert),";
             throw new MeshException("node " + node.number() + " is at " + address + ", outside this machine, and "
                     + remedy + " or allow unencrypted traffic with --insecure (insecure() in code)");
         }
     }
 
-    /** Whether this node may exchange data with that address. */
+    /** Returns whether this node may exchange data with the given address. */
     boolean permits(InetAddress address) {
         return insecure
                 || address.isLoopbackAddress()

@@ -18,14 +18,14 @@ public final class OwnAddress {
      * loopback. Blocks while a name is resolved.
      *
      * @param bind where the node listens
-     * @param port the port that it has got
+     * @param port the port on which the node actually listens
      */
     public static Address find(Address bind, int port) {
         try {
             if (!bind.resolve()[0].isAnyLocalAddress()) {
                 return new Address(bind.host(), port);
             }
-            List<InetAddress> candidates = new ArrayList<>(List.of(InetAddress.getAllByName(localName())));
+            List<InetAddress> candidates = new ArrayList<>(List.of(InetAddress.getAllByName(findLocalHostAddress())));
             for (NetworkInterface each : NetworkInterface.networkInterfaces()
                     .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
                     .toList()) {
@@ -46,7 +46,7 @@ public final class OwnAddress {
         return new Address("127.0.0.1", port);
     }
 
-    private static String localName() {
+    private static String findLocalHostAddress() {
         try {
             return InetAddress.getLocalHost().getHostAddress();
         } catch (IOException e) {

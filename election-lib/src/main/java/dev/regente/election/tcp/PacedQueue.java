@@ -35,7 +35,7 @@ final class PacedQueue {
 
     private int waitingBytes;
 
-    /** Creates a queue for at most {@code maxBytes} bytes in front of these frames. */
+    /** Creates a queue that holds at most {@code maxBytes} bytes, and releases its messages into {@code out}. */
     PacedQueue(Frames.Queue out, int maxBytes, LongSupplier clock) {
         this.out = out;
         this.maxBytes = maxBytes;
@@ -43,7 +43,7 @@ final class PacedQueue {
     }
 
     /** Splits large messages from now on, and sends their parts on this channel. */
-    void splitOn(int channel) {
+    void enableSplitting(int channel) {
         partsChannel = channel;
     }
 
@@ -66,19 +66,22 @@ final class PacedQueue {
         return waiting.isEmpty();
     }
 
-    /** Sends a probe. All probes of the connection must be sent here, because their answers are told apart only by their order. */
-    void probe() {
-        if (out.add(Frames.CONTROL, Control.ofKind(Control.PROBE))) {
-            window.probeSent(clock.getAsLong());
+    /**
+     * Sends a probe. All probes of the connection must be sent here, because their answers are told apart only by their
+     * order.
+     */
+    void sendProbe() {
+        if (out.add(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE))) {
+            window.onProbeSent(clock.getAsLong());
         }
     }
 
-    void probeAnswered() {
-        window.probeAnswered(clock.getAsLong());
+    void onProbeAnswered() {
+        window.onProbeAnswered(clock.getAsLong());
         release();
     }
 
-    /** Called about once a second. */
+    /** Expires old probes and releases the messages that may be sent now. Called about once a second. */
     void tick() {
         window.expireProbes(clock.getAsLong());
         release();
@@ -95,7 +98,7 @@ final class PacedQueue {
     private void release() {
         do {
             if (window.needsProbe()) {
-                probe();
+                sendProbe();
             }
         } while (!waiting.isEmpty() && window.isOpen() && releaseFrame());
     }
@@ -104,11 +107,11 @@ final class PacedQueue {
     private boolean releaseFrame() {
         Message first = waiting.element();
         boolean isWhole = partsChannel == 0 || first.payload.length <= Parts.BYTES;
-        byte[] payload = isWhole ? first.payload : Parts.cut(first.channel, first.payload, offset);
+        byte[] payload = isWhole ? first.payload : Parts.createPart(first.channel, first.payload, offset);
         if (!out.add(isWhole ? first.channel : partsChannel, payload)) {
             return false;
         }
-        window.sent(frameBytes(payload));
+        window.onBytesSent(frameBytes(payload));
         offset += Parts.BYTES;
         if (isWhole || offset >= first.payload.length) {
             waiting.remove();

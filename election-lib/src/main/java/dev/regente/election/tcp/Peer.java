@@ -43,7 +43,7 @@ final class Peer {
     /** The connection that this node is establishing, or null. */
     Link attempt;
 
-    /** Where this node has dialled last; null if it never has. */
+    /** The socket address that this node dialled last, or null if it has never dialled this peer. */
     InetSocketAddress target;
 
     /** For how many ticks there has been no connection, up to a limit. */
@@ -64,7 +64,7 @@ final class Peer {
     /** The last refusal that was logged. It is logged again only after a successful connection. */
     String loggedRefusal;
 
-    /** The targets that were tried in this round. */
+    /** The socket addresses that have been tried since this node last began to go through all of them. */
     private final Set<InetSocketAddress> tried = new HashSet<>();
 
     private long backOffNanos = FIRST_BACK_OFF_NANOS;
@@ -91,7 +91,7 @@ final class Peer {
     }
 
     /** Returns the address to which one of the {@link #targets} belongs. */
-    Address addressOf(InetSocketAddress known) {
+    Address findAddressOf(InetSocketAddress known) {
         return addresses.stream()
                 .filter(each -> each.targets().contains(known))
                 .findFirst()
@@ -99,9 +99,12 @@ final class Peer {
                 .address;
     }
 
-    /** Chooses where to dial: again where the peer has answered, otherwise all targets in turn. Returns null if none is known. */
+    /**
+     * Chooses where to dial: again where the peer has answered, otherwise all targets in turn. Returns null if none is
+     * known.
+     */
     @Nullable
-    InetSocketAddress nextTarget() {
+    InetSocketAddress chooseNextTarget() {
         List<InetSocketAddress> targets = targets();
         if (targets.isEmpty()) {
             return null;
@@ -130,7 +133,7 @@ final class Peer {
         return backOff - random.nextLong(backOff / 4 + 1);
     }
 
-    void connected(Link established) {
+    void onConnected(Link established) {
         link = established;
         if (attempt == established) {
             hasTargetWorked = true;
@@ -145,8 +148,8 @@ final class Peer {
     }
 
     /**
-     * Returns whether this greeting comes from a second process with the same disk as the connected one, or with a
-     * copy of it.
+     * Returns whether this greeting comes from a second process with the same data directory as the connected one, or
+     * with a copy of it.
      */
     boolean isDuplicate(Hello hello) {
         return link != null
@@ -163,7 +166,7 @@ final class Peer {
             duplicates.clear();
         }
         long before = duplicates.computeIfAbsent(duplicate.session(), any -> link.answeredProbes());
-        // the first answer may have been on its way already
+        // Require two answers, because the first may have been sent before the second process connected.
         return link.answeredProbes() > before + 1;
     }
 }

@@ -21,12 +21,12 @@ final class PeerAddress {
     static final int MOST_RUNNING = 10;
 
     /**
-     * How many letters {@link #respell} varies. That gives enough spellings for the 30 s during which the JVM caches
-     * an address.
+     * How many letters {@link #varyLetterCase} varies. That gives enough spellings for the 30 s during which the JVM
+     * caches an address.
      */
     private static final int RESPELLED_LETTERS = 6;
 
-    /** A look-up of this spelling of the name. Later ones have higher numbers. */
+    /** One look-up of the host name, in a particular spelling. Later look-ups have higher numbers. */
     record Lookup(long number, String host) {}
 
     final Address address;
@@ -49,7 +49,10 @@ final class PeerAddress {
         }
     }
 
-    /** Returns where to connect. While look-ups fail, that is where the name pointed before, and where the peer answered last. */
+    /**
+     * Returns the socket addresses to dial. While look-ups fail, these are the last result of a look-up and the address
+     * at which the peer last answered.
+     */
     List<InetSocketAddress> targets() {
         List<InetAddress> hosts = new ArrayList<>(found);
         if (hasFailed && lastWorking != null && !hosts.contains(lastWorking)) {
@@ -74,13 +77,16 @@ final class PeerAddress {
     }
 
     /** Says why there are no {@link #targets}. */
-    String problem() {
+    String describeProblem() {
         return hasFailed
                 ? "the name " + address.host() + " is unknown"
                 : "the look-up of the name " + address.host() + " has not returned";
     }
 
-    /** Returns the look-up to start now, whose end {@link #finish} must get; null if none is due. */
+    /**
+     * Returns the look-up to start now, or null if none is due. The caller must pass its result to {@link
+     * #finishLookup}.
+     */
     @Nullable
     Lookup startLookup(long now) {
         if (address.isLiteral()
@@ -93,11 +99,11 @@ final class PeerAddress {
         started++;
         // Every second look-up uses the original spelling, because some systems match the names in their hosts file
         // case-sensitively.
-        return new Lookup(started, started % 2 == 1 ? address.host() : respell(address.host(), started / 2));
+        return new Lookup(started, started % 2 == 1 ? address.host() : varyLetterCase(address.host(), started / 2));
     }
 
     /** Stores the result of a look-up, which is empty if it failed. Returns whether it found a new target. */
-    boolean finish(Lookup lookup, List<InetAddress> result) {
+    boolean finishLookup(Lookup lookup, List<InetAddress> result) {
         running--;
         if (lookup.number() < newestAnswer) {
             return false;
@@ -112,10 +118,11 @@ final class PeerAddress {
     }
 
     /**
-     * Changes the case of some letters, differently for each round. DNS ignores case, but the cache of the JVM does not. That cache keeps a
-     * failure for 10 s and an address for 30 s, and a library must not change it for the whole application.
+     * Changes the case of some letters, differently for each round. DNS ignores case, but the cache of the JVM does
+     * not. That cache keeps a failure for 10 s and an address for 30 s, and a library must not change it for the whole
+     * application.
      */
-    static String respell(String host, long round) {
+    static String varyLetterCase(String host, long round) {
         char[] spelling = host.toCharArray();
         List<Integer> letters = new ArrayList<>();
         for (int i = 0; i < spelling.length && letters.size() < RESPELLED_LETTERS; i++) {

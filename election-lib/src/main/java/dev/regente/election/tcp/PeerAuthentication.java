@@ -17,8 +17,8 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /**
- * Authenticates the other side of one connection before the greeting: by the shared key, by a certificate, or not at all. Used on
- * the event loop only.
+ * Authenticates the other side of one connection before the greeting: by the shared key, by a certificate, or not at
+ * all. Used on the event loop only.
  */
 final class PeerAuthentication {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -50,25 +50,26 @@ final class PeerAuthentication {
     static PeerAuthentication of(Mesh mesh, Link link, SocketChannel channel) throws IOException {
         Credentials current = mesh.keyring.current();
         if (current instanceof SharedKeys keys) {
-            return new PeerAuthentication(mesh, link, handshake(mesh, link, keys), null);
+            return new PeerAuthentication(mesh, link, createKeyHandshake(mesh, link, keys), null);
         } else if (current instanceof TlsIdentity identity) {
-            return new PeerAuthentication(mesh, link, null, new TlsChannel(channel, identity.engine(link.dialled())));
+            return new PeerAuthentication(
+                    mesh, link, null, new TlsChannel(channel, identity.createEngine(link.dialled())));
         } else {
             return new PeerAuthentication(mesh, link, null, null);
         }
     }
 
-    private static KeyHandshake handshake(Mesh mesh, Link link, SharedKeys keys) {
+    private static KeyHandshake createKeyHandshake(Mesh mesh, Link link, SharedKeys keys) {
         byte[] nonce = new byte[KeyHandshake.NONCE_BYTES];
         RANDOM.nextBytes(nonce);
         String cluster = mesh.config.cluster();
         NodeId self = mesh.config.self();
         return link.dialled()
-                ? KeyHandshake.dialler(cluster, self, link.peer(), keys, nonce)
-                : KeyHandshake.acceptor(cluster, self, keys, nonce);
+                ? KeyHandshake.forDialler(cluster, self, link.peer(), keys, nonce)
+                : KeyHandshake.forAcceptor(cluster, self, keys, nonce);
     }
 
-    /** Whether the other side must authenticate itself. */
+    /** Returns whether the other side must authenticate itself. */
     boolean isRequired() {
         return handshake != null || tls != null;
     }
@@ -78,7 +79,7 @@ final class PeerAuthentication {
         return provenNodes;
     }
 
-    /** Whether the other side's proof would also be valid with these credentials. */
+    /** Returns whether the other side's proof would also be valid with these credentials. */
     boolean isValidWith(Credentials credentials) {
         if (handshake != null) {
             return credentials instanceof SharedKeys keys && keys.containKeyOf(handshake);
@@ -88,7 +89,10 @@ final class PeerAuthentication {
                 || (credentials instanceof TlsIdentity identity && identity.stillAccepts(tls.engine()));
     }
 
-    /** Whether the credentials changed during the authentication, so that its proof is no longer valid. */
+    /**
+     * Returns whether the credentials changed during the authentication, so that the other side's proof is no longer
+     * valid.
+     */
     boolean isOutdated() {
         Credentials current = mesh.keyring.current();
         return current != firstCredentials && !isValidWith(current);
@@ -104,18 +108,24 @@ final class PeerAuthentication {
         if (tls != null) {
             continueTls();
         } else {
-            link.send(Frames.CONTROL, handshake.open());
+            link.send(Frames.CONTROL, handshake.createOpenMessage());
         }
     }
 
     // --- certificates
 
-    /** Whether the TLS handshake is not finished: when the socket is ready, call {@link #continueTls} and read no frames. */
+    /**
+     * Returns whether the TLS handshake is still in progress. If so, the caller must call {@link #continueTls} when the
+     * socket is ready, and must not read frames.
+     */
     boolean isTlsHandshaking() {
         return tls != null && !tlsFinished;
     }
 
-    /** Continues the TLS handshake on a background thread, since it is slow. The loop does not use the connection meanwhile. */
+    /**
+     * Continues the TLS handshake on a background thread, since it is slow. The loop does not use the connection
+     * meanwhile.
+     */
     void continueTls() {
         link.setInterest(0);
         TlsChannel channel = tls;
@@ -124,7 +134,8 @@ final class PeerAuthentication {
                 .execute(
                         () -> continueTls(channel),
                         // A peer may have caused the error, so it must affect only this connection.
-                        e -> mesh.loop.execute(() -> tlsFailed(new IOException("its TLS handshake failed: " + e, e))));
+                        e -> mesh.loop.execute(
+                                () -> onTlsFailure(new IOException("its TLS handshake failed: " + e, e))));
         if (!accepted) {
             mesh.closeLink(link, "too many TLS handshakes at a time");
         }
@@ -132,17 +143,17 @@ final class PeerAuthentication {
 
     private void continueTls(TlsChannel channel) {
         try {
-            TlsChannel.Progress progress = channel.handshake();
-            mesh.loop.execute(() -> tlsContinued(progress));
+            TlsChannel.Progress progress = channel.continueHandshake();
+            mesh.loop.execute(() -> onTlsProgress(progress));
         } catch (IOException e) {
             if (!(e instanceof SSLException broken && TlsFailure.isNotTls(broken))) {
                 channel.sendAlert();
             }
-            mesh.loop.execute(() -> tlsFailed(e));
+            mesh.loop.execute(() -> onTlsFailure(e));
         }
     }
 
-    private void tlsContinued(TlsChannel.Progress progress) {
+    private void onTlsProgress(TlsChannel.Progress progress) {
         if (link.state() != Link.State.PROVING) {
             return;
         }
@@ -162,7 +173,7 @@ final class PeerAuthentication {
             if (!(mesh.keyring.current() instanceof TlsIdentity identity)) {
                 throw new IllegalStateException("expected a TLS certificate, but none is loaded");
             }
-            provenNodes = identity.peerNodes(tls.engine());
+            provenNodes = identity.extractPeerNodes(tls.engine());
             if (link.dialled() && !provenNodes.contains(link.peer())) {
                 mesh.handshakes.refuse(
                         link,
@@ -174,31 +185,31 @@ final class PeerAuthentication {
             mesh.handshakes.refuse(link, link.peer(), e.getMessage());
             return;
         }
-        link.authenticated();
-        // frames may have arrived with the last bytes of the handshake, which the selector does not report
+        link.onAuthenticated();
+        // Frames may have arrived with the last bytes of the handshake, which the selector does not report.
         link.readBuffered();
     }
 
-    private void tlsFailed(IOException e) {
+    private void onTlsFailure(IOException e) {
         if (link.state() != Link.State.PROVING) {
             return;
         }
         if (link.dialled() || !(e instanceof SSLException broken)) {
-            link.failed(e);
+            link.handleIoFailure(e);
             return;
         }
         tls = null;
         link.setInterest(SelectionKey.OP_READ);
         if (TlsFailure.isNotTls(broken)) {
-            // the other side does not use TLS, but may understand a refusal in plaintext
+            // The other side does not use TLS, but may understand a refusal in plaintext.
             mesh.handshakes.refuse(
                     link, null, self() + " uses TLS, but the other side does not: give certificates to all nodes");
             return;
         }
-        // not closed at once: unread input would reset the connection, and the alert would be lost
+        // Close gracefully, because unread input would reset the connection and the TLS alert would be lost.
         mesh.warnings.warn(
                 Warnings.UNKNOWN_CALLERS,
-                "refused a TLS connection from " + link.remote() + ": " + TlsFailure.describe(broken));
+                "refused a TLS connection from " + link.describeRemoteAddress() + ": " + TlsFailure.describe(broken));
         link.closeGracefully();
     }
 
@@ -229,7 +240,7 @@ final class PeerAuthentication {
         if (handshake.isDone()) {
             provenNodes = Set.of(handshake.peer());
             link.authenticateFrames(handshake.outgoing(), handshake.incoming());
-            link.authenticated();
+            link.onAuthenticated();
         }
     }
 

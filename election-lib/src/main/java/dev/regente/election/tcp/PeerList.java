@@ -34,7 +34,7 @@ final class PeerList {
 
     private Peer add(NodeId id, @Nullable Address address) {
         // The stored address may be older than the configured one, for example when all machines have new addresses,
-        // so try both. The greeting and the disk checks decide whether the right member answers.
+        // so try both. The greeting and the check of the data directory decide whether the right member answers.
         List<Address> addresses = address == null
                 ? List.of()
                 : Stream.of(address, mesh.config.peers().getOrDefault(id, address))
@@ -66,8 +66,8 @@ final class PeerList {
     }
 
     /**
-     * Replaces the list. A peer that is connected stays until it is neither connected nor listed. The first call also dials the peers
-     * with higher ids, once: they do not know this node yet.
+     * Replaces the list. A peer that is connected stays until it is neither connected nor listed. The first call also
+     * dials the peers with higher ids, once: they do not know this node yet.
      */
     void replace(Map<NodeId, Address> listed) {
         boolean isFirst = !isChanging;
@@ -89,7 +89,7 @@ final class PeerList {
         });
     }
 
-    /** Forgets the peers that have left the list and are connected no more. */
+    /** Forgets the peers that have left the list and are no longer connected. */
     void removeUnlisted() {
         if (isChanging && byId.values().stream().anyMatch(peer -> peer.link == null && !peer.isAt(list.get(peer.id)))) {
             replace(list);

@@ -22,7 +22,10 @@ final class SendWindow {
     private static final int MAX_WAITING_BYTES = 32 * 1024;
     /** The part of a round trip that is assumed to be processing time on the two nodes, and not travel time. */
     private static final long PROCESSING_NANOS = 1_000_000;
-    /** After this time the shortest round trip is measured again, as the route may have changed, and an answer counts as lost. */
+    /**
+     * After this time the shortest round trip is measured again, as the route may have changed, and an answer counts as
+     * lost.
+     */
     private static final long EXPIRY_NANOS = 10_000_000_000L;
 
     /**
@@ -34,8 +37,8 @@ final class SendWindow {
     /**
      * A probe that has not been answered yet.
      *
-     * @param sentBytes all bytes before it
-     * @param aheadBytes those of them that were not known to have arrived when it was sent
+     * @param sentBytes the total number of bytes that were sent before the probe
+     * @param aheadBytes how many of those bytes were still unconfirmed when the probe was sent
      */
     private record Probe(long atNanos, long sentBytes, long aheadBytes) {}
 
@@ -48,34 +51,34 @@ final class SendWindow {
     private long shortestTripNanos = Long.MAX_VALUE;
     private long shortestTripAtNanos;
 
-    /** The present size of the window. */
-    long bytes() {
+    /** Returns the current size of the window in bytes. */
+    long computeSizeBytes() {
         double travelling = bytesPerNano * Math.max(0, shortestTripNanos - PROCESSING_NANOS);
         double waiting = Math.min(bytesPerNano * TARGET_DELAY_NANOS, MAX_WAITING_BYTES);
         return Math.max(MIN_BYTES, (long) (travelling + waiting));
     }
 
     boolean isOpen() {
-        return sentBytes - arrivedBytes < bytes();
+        return sentBytes - arrivedBytes < computeSizeBytes();
     }
 
-    void sent(int count) {
+    void onBytesSent(int count) {
         sentBytes += count;
     }
 
-    /** Whether a probe must follow now. */
+    /** Returns whether a probe must be sent now. */
     boolean needsProbe() {
         return sentBytes - probedBytes >= BYTES_PER_PROBE;
     }
 
     /** Records a probe, whatever its purpose. */
-    void probeSent(long nowNanos) {
+    void onProbeSent(long nowNanos) {
         probes.add(new Probe(nowNanos, sentBytes, sentBytes - arrivedBytes));
         probedBytes = sentBytes;
     }
 
     /** Handles the answer to the oldest probe. */
-    void probeAnswered(long nowNanos) {
+    void onProbeAnswered(long nowNanos) {
         Probe probe = probes.poll();
         if (probe == null) {
             return;
@@ -90,7 +93,8 @@ final class SendWindow {
             shortestTripNanos = tripNanos;
             shortestTripAtNanos = nowNanos;
         }
-        // a quick answer to few bytes only shows that there was little to send
+        // A low measured rate with a quick answer only shows that there was little to send, so it does not lower the
+        // estimate.
         double measured = (double) probe.aheadBytes() / tripNanos;
         boolean isCongested = tripNanos - shortestTripNanos > TARGET_DELAY_NANOS;
         bytesPerNano = isCongested ? measured : Math.max(bytesPerNano, measured);

@@ -11,8 +11,8 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * TLS over a non-blocking socket. Call {@link #handshake} until it is done; then read and write. Holds three buffers of one TLS record
- * each. Used by one thread at a time.
+ * TLS over a non-blocking socket. Call {@link #continueHandshake} until it is done; then read and write. Holds three
+ * buffers of one TLS record each. Used by one thread at a time.
  */
 final class TlsChannel implements ByteChannel {
     private static final int MAX_WRITE = 32 * 1024;
@@ -51,8 +51,10 @@ final class TlsChannel implements ByteChannel {
         return engine;
     }
 
-    /** Continues the handshake as far as the socket permits. Do not call it on the loop: it needs much processor time. */
-    Progress handshake() throws IOException {
+    /**
+     * Continues the handshake as far as the socket permits. Do not call it on the loop: it needs much processor time.
+     */
+    Progress continueHandshake() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
                 case NEED_TASK -> engine.getDelegatedTask().run();
@@ -89,7 +91,7 @@ final class TlsChannel implements ByteChannel {
         try {
             closeOutbound();
         } catch (IOException e) {
-            // the alert is lost
+            // The alert cannot be sent, so discard it.
             netOut.limit(0);
         }
     }
@@ -121,7 +123,10 @@ final class TlsChannel implements ByteChannel {
         }
     }
 
-    /** Handles TLS messages after the handshake, such as new keys. Returns false if the socket accepts no more bytes now. */
+    /**
+     * Handles TLS messages after the handshake, such as new keys. Returns false if the socket accepts no more bytes
+     * now.
+     */
     private boolean handlePostHandshake() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {
@@ -185,7 +190,7 @@ final class TlsChannel implements ByteChannel {
         return result.bytesProduced();
     }
 
-    /** Whether encrypted bytes wait for the socket. */
+    /** Returns whether encrypted bytes are waiting to be written to the socket. */
     boolean hasUnsent() {
         return netOut.hasRemaining();
     }

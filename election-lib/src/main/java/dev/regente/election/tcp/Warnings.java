@@ -37,12 +37,12 @@ final class Warnings {
         String key = text.replaceAll("/?[0-9.:\\[\\]a-f]*:\\d+", "");
         Set<String> sameSource = logged.computeIfAbsent(source, any -> new TreeSet<>());
         if (sameSource.size() < MAX_REMEMBERED && sameSource.add(key)) {
-            LOG.warn("{}: {}", self, printable(text));
+            LOG.warn("{}: {}", self, toPrintable(text));
         }
     }
 
     /** Replaces control characters, so that a peer's text stays on one line. */
-    static String printable(String text) {
+    static String toPrintable(String text) {
         return TerminalText.replaceUnsafe(text, "?");
     }
 }

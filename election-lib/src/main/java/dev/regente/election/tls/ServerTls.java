@@ -23,8 +23,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server's certificate with its key, for accepted connections and for calls to the other nodes, whose certificates are from the
- * same authority. Immutable: read the files again when they change.
+ * A server's certificate with its key, for accepted connections and for calls to the other nodes, whose certificates
+ * are from the same authority. Immutable: read the files again when they change.
  */
 public final class ServerTls {
     private static final int ANY_PORT = 443;
@@ -42,12 +42,12 @@ public final class ServerTls {
     /**
      * The files of a certificate.
      *
-     * @param certificate the certificate in PEM with the intermediate ones up to its authority; or, without {@code key}, a PKCS #12
-     *     file with both
+     * @param certificate the certificate in PEM with the intermediate ones up to its authority; or, without {@code
+     *     key}, a PKCS #12 file with both
      * @param key its private key in PEM without a password, which only its owner may read; null with PKCS #12
      * @param password the file whose first line is the password of the PKCS #12 file; null with PEM
-     * @param authority the certificates, in PEM, of the authorities that may issue the other nodes' certificates; null for those
-     *     that the JDK trusts
+     * @param authority the certificates, in PEM, of the authorities that may issue the other nodes' certificates; null
+     *     for those that the JDK trusts
      */
     public record Source(
             Path certificate,
@@ -74,8 +74,9 @@ public final class ServerTls {
      * Reads the files and runs a TLS handshake in memory, so that problems are found at the start.
      *
      * @param host the name or address that clients use for the server; an IPv6 address without brackets
-     * @throws IllegalArgumentException if a file is missing, damaged or readable by other users, or the certificate is not valid
-     *     now, not for this host, or not from the authority; the message is one line that says what to do, without secrets
+     * @throws IllegalArgumentException if a file is missing, damaged or readable by other users, or the certificate is
+     *     not valid now, not for this host, or not from the authority; the message is one line that says what to do,
+     *     without secrets
      */
     public static ServerTls read(Source source, String host) {
         String name = source.certificate().toString();
@@ -83,7 +84,8 @@ public final class ServerTls {
             OwnCertificate own = OwnCertificate.read(source.certificate(), source.key(), source.password());
             List<X509Certificate> authorities =
                     source.authority() == null ? List.of() : OwnCertificate.readAuthorities(source.authority());
-            SSLContext context = own.context(authorities.isEmpty() ? null : OwnCertificate.trustManagers(authorities));
+            SSLContext context =
+                    own.createContext(authorities.isEmpty() ? null : OwnCertificate.createTrustManagers(authorities));
             checkHandshake(context, host);
             return new ServerTls(context, own.chain().get(0), CertificateExpiry.of(own, authorities));
         } catch (CredentialException e) {
@@ -98,16 +100,16 @@ public final class ServerTls {
     }
 
     /**
-     * Returns a context for calls to servers whose certificates are from these authorities, for a server that has no certificate
-     * itself: a proxy in front of it ends TLS.
+     * Returns a context for calls to servers whose certificates are from these authorities, for a server that has no
+     * certificate itself: a proxy in front of it terminates TLS.
      *
-     * @param authority certificates, in PEM
+     * @param authority the file with the certificates of the authorities, in PEM
      * @throws IllegalArgumentException if they cannot be read; the message is one line that says what to do
      */
     public static SSLContext trusting(Path authority) {
         try {
-            return OwnCertificate.context(
-                    null, OwnCertificate.trustManagers(OwnCertificate.readAuthorities(authority)));
+            return OwnCertificate.createContext(
+                    null, OwnCertificate.createTrustManagers(OwnCertificate.readAuthorities(authority)));
         } catch (CredentialException | IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -116,14 +118,16 @@ public final class ServerTls {
     /**
      * Returns a context for calls to a server, from texts in PEM such as those of a kubeconfig.
      *
-     * @param authorities those that may issue the server's certificate; null for those that the JDK trusts
-     * @param certificate that of the caller, with its private {@code key}; both null if it has none
+     * @param authorities the certificates of the authorities that may issue the server's certificate, or null to use
+     *     the authorities that the JDK trusts
+     * @param certificate the caller's certificate, whose private key is {@code key}; both are null if the caller has no
+     *     certificate
      * @throws IllegalArgumentException if a text cannot be read; the message is one line, without secrets
      */
     public static SSLContext forClient(
             byte @Nullable [] authorities, byte @Nullable [] certificate, byte @Nullable [] key) {
         try {
-            return OwnCertificate.clientContext(authorities, certificate, key);
+            return OwnCertificate.createClientContext(authorities, certificate, key);
         } catch (CredentialException | IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -146,7 +150,7 @@ public final class ServerTls {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof CertPathBuilderException) {
-                return describeUntrusted(authority) + TlsFailure.runtimeHint();
+                return describeUntrusted(authority) + TlsFailure.formatRuntimeHint();
             }
             boolean isWrongName =
                     message.startsWith("No subject alternative") || message.startsWith("No name matching");
@@ -175,11 +179,12 @@ public final class ServerTls {
     }
 
     /**
-     * Returns a line for the log from 14 days before {@link #validUntil} on, which names the certificate that expires. The text changes
-     * once a day, in the last hour, and at the end, so log it whenever it differs from the last one.
+     * Returns a warning for the log if {@link #validUntil} is less than 14 days away or has passed. It names the
+     * certificate that expires. The text changes once a day, in the last hour, and at the end, so log it whenever it
+     * differs from the last one.
      */
     public Optional<String> expiryWarning(Instant now) {
-        return expiry.warning(now);
+        return expiry.formatWarningIfDue(now);
     }
 
     @Override

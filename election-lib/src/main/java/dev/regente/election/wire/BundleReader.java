@@ -11,8 +11,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decodes the bundles of a {@link BundleWriter}. Keeps the last rounds, because later bundles refer to them; so each connection
- * needs a new reader. Not thread-safe.
+ * Decodes the <em>bundles</em> of a {@link BundleWriter}, which are frames with the messages of many elections. A
+ * <em>round</em> is a group of heartbeats or acknowledgements that were sent at the same time. The reader keeps the
+ * last rounds because later bundles refer to them, so each connection needs a new reader. Not thread-safe.
  */
 public final class BundleReader {
     private static final int MAX_TEXT_BYTES = 256;
@@ -21,20 +22,23 @@ public final class BundleReader {
 
     /** Receives the content of bundles, in order. */
     public interface Listener {
-        /** The peer has opened this election. */
-        void opened(int number, String name, String profile);
+        /** Called when the peer has opened an election, which it identifies by {@code number} from now on. */
+        void onElectionOpened(int number, String name, String profile);
 
-        /** The peer has closed this election. */
-        void closed(int number);
+        /** Called when the peer has closed the election with this number. */
+        void onElectionClosed(int number);
 
-        /** A round begins: the messages until {@link #roundEnded} are of this kind and were sent at the same time. */
-        void roundBegan(RoundKind kind, long stampNanos);
+        /**
+         * Called when a round begins. The messages until {@link #onRoundEnd} are of this kind and were sent at the same
+         * time.
+         */
+        void onRoundBegin(RoundKind kind, long stampNanos);
 
-        /** The round that {@link #roundBegan} reported has ended. */
-        void roundEnded();
+        /** Called when the current round has ended. */
+        void onRoundEnd();
 
-        /** The peer has sent a message of this election. */
-        void received(int number, ElectionMessage message);
+        /** Called for each message of the election with this number. */
+        void onMessage(int number, ElectionMessage message);
     }
 
     private final Map<RoundKind, Round> lastRounds = new EnumMap<>(RoundKind.class);
@@ -44,7 +48,8 @@ public final class BundleReader {
     /**
      * Reads one bundle.
      *
-     * @throws MalformedMessage if the bytes are no bundle, or contradict earlier bundles; the listener is then not called
+     * @throws MalformedMessage if the bytes are not a bundle, or contradict earlier bundles; the listener is then not
+     *     called
      */
     public void read(byte[] bytes, Listener listener) throws MalformedMessage {
         ByteReader in = new ByteReader(bytes);
@@ -56,17 +61,17 @@ public final class BundleReader {
     }
 
     private Runnable readItem(ByteReader in, Listener listener) throws MalformedMessage {
-        int kind = in.u8();
+        int kind = in.readByte();
         return switch (kind) {
             case BundleWriter.OPEN -> readOpened(in, listener);
             case BundleWriter.CLOSE -> {
                 int number = readNumber(in);
                 openElections.clear(number);
-                yield () -> listener.closed(number);
+                yield () -> listener.onElectionClosed(number);
             }
             case BundleWriter.MESSAGE -> {
                 NumberedMessage numbered = readMessage(in);
-                yield () -> listener.received(numbered.number(), numbered.message());
+                yield () -> listener.onMessage(numbered.number(), numbered.message());
             }
             case BundleWriter.ROUND, BundleWriter.ROUND_AGAIN -> readRound(in, kind == BundleWriter.ROUND, listener);
             default -> throw new MalformedMessage("an item of the unknown kind " + kind);
@@ -74,23 +79,23 @@ public final class BundleReader {
     }
 
     private Runnable readOpened(ByteReader in, Listener listener) throws MalformedMessage {
-        int number = in.upTo(BundleWriter.MAX_ELECTIONS - 1);
-        String name = in.text(MAX_TEXT_BYTES);
-        String profile = in.text(MAX_TEXT_BYTES);
+        int number = in.readIntUpTo(BundleWriter.MAX_ELECTIONS - 1);
+        String name = in.readText(MAX_TEXT_BYTES);
+        String profile = in.readText(MAX_TEXT_BYTES);
         if (name.isEmpty() || openElections.get(number)) {
             throw new MalformedMessage("an election without a name, or with the number of another");
         }
         openElections.set(number);
-        return () -> listener.opened(number, name, profile);
+        return () -> listener.onElectionOpened(number, name, profile);
     }
 
     private Runnable readRound(ByteReader in, boolean full, Listener listener) throws MalformedMessage {
-        RoundKind kind = in.flag() ? RoundKind.ACKNOWLEDGEMENTS : RoundKind.HEARTBEATS;
-        long version = in.unsigned();
-        long stamp = in.signed();
+        RoundKind kind = in.readFlag() ? RoundKind.ACKNOWLEDGEMENTS : RoundKind.HEARTBEATS;
+        long version = in.readUnsigned();
+        long stamp = in.readSigned();
         if (full) {
             List<NumberedMessage> all = new ArrayList<>();
-            for (int rest = in.upTo(BundleWriter.MAX_ELECTIONS); rest > 0; rest--) {
+            for (int rest = in.readIntUpTo(BundleWriter.MAX_ELECTIONS); rest > 0; rest--) {
                 NumberedMessage numbered = readMessage(in);
                 if (RoundKind.of(numbered.message().body()) != kind) {
                     throw new MalformedMessage("a round of " + kind + " with "
@@ -105,21 +110,21 @@ public final class BundleReader {
             throw new MalformedMessage("a reference to an unknown round of heartbeats");
         }
         return () -> {
-            listener.roundBegan(kind, stamp);
+            listener.onRoundBegin(kind, stamp);
             round.messages()
                     .forEach(numbered ->
-                            listener.received(numbered.number(), RoundKind.withStamp(numbered.message(), stamp)));
-            listener.roundEnded();
+                            listener.onMessage(numbered.number(), RoundKind.withStamp(numbered.message(), stamp)));
+            listener.onRoundEnd();
         };
     }
 
     private NumberedMessage readMessage(ByteReader in) throws MalformedMessage {
         int number = readNumber(in);
-        return new NumberedMessage(number, CODEC.decode(in.bytes(in.upTo(MAX_MESSAGE_BYTES))));
+        return new NumberedMessage(number, CODEC.decode(in.readBytes(in.readIntUpTo(MAX_MESSAGE_BYTES))));
     }
 
     private int readNumber(ByteReader in) throws MalformedMessage {
-        int number = in.upTo(BundleWriter.MAX_ELECTIONS - 1);
+        int number = in.readIntUpTo(BundleWriter.MAX_ELECTIONS - 1);
         if (!openElections.get(number)) {
             throw new MalformedMessage("a message for an election that was not opened");
         }

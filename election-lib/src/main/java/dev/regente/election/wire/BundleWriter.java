@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects the messages of many elections to one peer and encodes them as bundles. Heartbeats of the same time form a round, and so
- * do their acknowledgements; a round that repeats the last one, except for the time stamp, takes a few bytes. Each connection needs
- * a new writer. Not thread-safe.
+ * Collects the messages of many elections to one peer and encodes them as bundles. Heartbeats of the same time form a
+ * round, and so do their acknowledgements; a round that repeats the last one, except for the time stamp, takes a few
+ * bytes. Each connection needs a new writer. Not thread-safe.
  *
  * <p>A bundle is a sequence of items, each with its kind (1 byte) before its fields:
  *
@@ -51,12 +51,15 @@ public final class BundleWriter {
 
     private long stamp;
     private final List<NumberedMessage> round = new ArrayList<>();
-    /** Messages during the round that do not belong to it. They follow it; the next field has the elections that sent any. */
+    /**
+     * The messages that were added during the round but do not belong to it. They are written after the round, and
+     * {@link #electionsAfterRound} holds the numbers of their elections.
+     */
     private final List<NumberedMessage> afterRound = new ArrayList<>();
 
     private final BitSet electionsAfterRound = new BitSet();
 
-    /** Reports that this node has opened an election, with this profile in it. */
+    /** Reports that this node has opened an election, in which it has the given profile (its role and priority). */
     public void open(int number, String name, String profile) {
         endRound();
         out.u8(OPEN).unsigned(number).text(name).text(profile);
@@ -71,8 +74,8 @@ public final class BundleWriter {
     }
 
     /**
-     * Begins a round: messages of this kind with this stamp belong to it, until {@link #endRound}. The messages of one election stay in
-     * order.
+     * Begins a round: messages of this kind with this stamp belong to it, until {@link #endRound}. The messages of one
+     * election stay in order.
      */
     public void beginRound(RoundKind messages, long stampNanos) {
         endRound();
@@ -86,7 +89,7 @@ public final class BundleWriter {
         if (kind == null) {
             write(numbered);
         } else if (RoundKind.of(message.body()) == kind
-                && RoundKind.stamp(message.body()) == stamp
+                && RoundKind.extractStamp(message.body()) == stamp
                 && !electionsAfterRound.get(number)) {
             round.add(new NumberedMessage(number, RoundKind.withStamp(message, 0)));
         } else {
@@ -144,7 +147,7 @@ public final class BundleWriter {
     }
 
     /** Removes and returns the collected messages, in as few bundles as possible. Send all of them, in order. */
-    public List<byte[]> take() {
+    public List<byte[]> takeBundles() {
         endRound();
         if (out.size() > 0) {
             endBundle();

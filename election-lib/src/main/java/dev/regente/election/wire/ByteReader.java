@@ -18,7 +18,7 @@ public final class ByteReader {
     }
 
     /** Reads one byte, 0 to 255. */
-    public int u8() throws MalformedMessage {
+    public int readByte() throws MalformedMessage {
         if (position == bytes.length) {
             throw new MalformedMessage("a truncated message");
         }
@@ -26,10 +26,10 @@ public final class ByteReader {
     }
 
     /** Reads an integer that {@link ByteWriter#unsigned} has written. */
-    public long unsigned() throws MalformedMessage {
+    public long readUnsigned() throws MalformedMessage {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
-            int next = u8();
+            int next = readByte();
             if (shift == 63 && next > 1) {
                 throw new MalformedMessage("a number of more than 64 bits");
             }
@@ -45,14 +45,14 @@ public final class ByteReader {
     }
 
     /** Reads an integer that {@link ByteWriter#signed} has written. */
-    public long signed() throws MalformedMessage {
-        long zigzag = unsigned();
+    public long readSigned() throws MalformedMessage {
+        long zigzag = readUnsigned();
         return (zigzag >>> 1) ^ -(zigzag & 1);
     }
 
     /** Reads a number from 0 to {@code most}. */
-    public int upTo(int most) throws MalformedMessage {
-        long value = unsigned();
+    public int readIntUpTo(int most) throws MalformedMessage {
+        long value = readUnsigned();
         if (value < 0 || value > most) {
             throw new MalformedMessage(
                     "a number of " + Long.toUnsignedString(value) + " where at most " + most + " is allowed");
@@ -61,16 +61,16 @@ public final class ByteReader {
     }
 
     /** Reads eight bytes that {@link ByteWriter#fixed64} has written. */
-    public long fixed64() throws MalformedMessage {
+    public long readFixed64() throws MalformedMessage {
         long value = 0;
         for (int i = 0; i < 8; i++) {
-            value = value << 8 | u8();
+            value = value << 8 | readByte();
         }
         return value;
     }
 
     /** Reads this many raw bytes. */
-    public byte[] bytes(int count) throws MalformedMessage {
+    public byte[] readBytes(int count) throws MalformedMessage {
         if (count > bytes.length - position) {
             throw new MalformedMessage("a truncated message");
         }
@@ -79,19 +79,19 @@ public final class ByteReader {
     }
 
     /** Reads a boolean. */
-    public boolean flag() throws MalformedMessage {
-        return upTo(1) == 1;
+    public boolean readFlag() throws MalformedMessage {
+        return readIntUpTo(1) == 1;
     }
 
     /** Reads a node, or null. */
-    public NodeId node() throws MalformedMessage {
-        int number = upTo(Integer.MAX_VALUE);
+    public NodeId readNode() throws MalformedMessage {
+        int number = readIntUpTo(Integer.MAX_VALUE);
         return number == 0 ? null : NodeId.of(number);
     }
 
     /** Reads a text of at most {@code mostBytes} bytes of UTF-8. */
-    public String text(int mostBytes) throws MalformedMessage {
-        int length = upTo(mostBytes);
+    public String readText(int mostBytes) throws MalformedMessage {
+        int length = readIntUpTo(mostBytes);
         if (length > bytes.length - position) {
             throw new MalformedMessage("a text of " + length + " bytes with " + (bytes.length - position) + " left");
         }

@@ -4,7 +4,10 @@ import dev.regente.election.kernel.NodeId;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Encodes values as bytes: integers with 7 bits in each byte (zigzag if they may be negative), texts after their length. */
+/**
+ * Encodes values as bytes: integers with 7 bits in each byte (zigzag if they may be negative), texts after their
+ * length.
+ */
 public final class ByteWriter {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(48);
 

@@ -1,6 +1,8 @@
 package dev.regente.election.wire;
 
-/** The kinds of frames on channel 0, each in the first byte of its payload. */
+/**
+ * Defines and encodes the frames on channel 0, which control a connection. The first byte of a payload gives its kind.
+ */
 public final class Control {
     /** A greeting: a {@link Hello} follows in the payload. */
     public static final int HELLO = 1;
@@ -29,7 +31,7 @@ public final class Control {
     /** The answer to {@link #QUESTION}, as a text. The sender then closes the connection. */
     public static final int ANSWER = 9;
 
-    /** The longest question or answer, in bytes. */
+    /** The longest admin request or answer, in bytes. */
     public static final int MAX_ANSWER = 65_536;
 
     /** The longest reason of a refusal, in bytes. */
@@ -38,28 +40,28 @@ public final class Control {
     private Control() {}
 
     /** Returns the payload of a greeting. */
-    public static byte[] hello(Hello hello) {
+    public static byte[] encodeHello(Hello hello) {
         return new ByteWriter().u8(HELLO).bytes(hello.encode()).toByteArray();
     }
 
-    /** Returns the payload of a question to a node of this cluster. */
-    public static byte[] question(String cluster, String text) {
+    /** Returns the payload of an admin request to a node of this cluster. */
+    public static byte[] encodeAdminRequest(String cluster, String text) {
         return new ByteWriter().u8(QUESTION).text(cluster).text(text).toByteArray();
     }
 
     /** Returns the payload of an answer. */
-    public static byte[] answer(String text) {
+    public static byte[] encodeAdminAnswer(String text) {
         return new ByteWriter().u8(ANSWER).text(text).toByteArray();
     }
 
     /** Returns the payload of a refusal. */
-    public static byte[] refused(String reason) {
+    public static byte[] encodeRefusal(String reason) {
         String cut = reason.length() > 500 ? reason.substring(0, 500) : reason;
         return new ByteWriter().u8(REFUSED).text(cut).toByteArray();
     }
 
     /** Returns the payload of a frame that has only a kind. */
-    public static byte[] ofKind(int kind) {
+    public static byte[] encodeKindOnly(int kind) {
         return new byte[] {(byte) kind};
     }
 }

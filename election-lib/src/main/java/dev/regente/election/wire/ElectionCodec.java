@@ -46,7 +46,10 @@ import dev.regente.election.protocol.RegisterRow;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Encodes the messages of an election as bytes: identity, boot, kind, and the fields of this kind in order. */
+/**
+ * Encodes the messages of an election as bytes: the identity of the sender's data directory, its count of starts, the
+ * kind of message, and then the fields of that kind in order.
+ */
 public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static final int GREETING = 1;
     private static final int HEARTBEAT = 2;
@@ -97,7 +100,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static void write(Body body, ByteWriter out) {
         if (body instanceof Heartbeat it) {
             out.u8(HEARTBEAT).unsigned(it.term()).signed(it.stampNanos()).flag(it.active());
-            release(it.release(), out);
+            writeRelease(it.release(), out);
         } else if (body instanceof HeartbeatAck it) {
             out.u8(HEARTBEAT_ACK).unsigned(it.toBoot()).unsigned(it.term()).signed(it.stampNanos());
             out.flag(it.mayLead());
@@ -109,13 +112,13 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             out.fixed64(it.knownIdentity()).flag(it.isNew()).flag(it.asks());
         } else if (body instanceof PreCheck it) {
             out.u8(PRE_CHECK).signed(it.round());
-            release(it.release(), out);
+            writeRelease(it.release(), out);
         } else if (body instanceof PreCheckAnswer it) {
             out.u8(PRE_CHECK_ANSWER).unsigned(it.toBoot()).signed(it.round()).flag(it.yes());
             out.node(it.leader()).unsigned(it.term()).signed(it.barredNanos()).unsigned(it.promisedTerm());
         } else if (body instanceof Vote it) {
             out.u8(VOTE).unsigned(it.term());
-            release(it.release(), out);
+            writeRelease(it.release(), out);
         } else if (body instanceof VoteGranted it) {
             out.u8(VOTE_GRANTED).unsigned(it.toBoot()).unsigned(it.term());
         } else if (body instanceof VoteRefused it) {
@@ -135,7 +138,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             out.u8(HAND_OFF).unsigned(it.term()).unsigned(it.nextTerm());
         } else if (body instanceof Resigned it) {
             out.u8(RESIGNED).unsigned(it.term());
-            heir(it.heir(), out);
+            writeHeir(it.heir(), out);
         } else if (body instanceof ReplaceRequest) {
             out.u8(REPLACE);
         } else if (body instanceof ReplaceAccepted it) {
@@ -152,34 +155,34 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
                     .signed(it.hop())
                     .unsigned(it.hopsLeft());
             out.node(it.node());
-            nodes(it.ids(), out);
+            writeNodes(it.ids(), out);
         } else if (body instanceof HopAck it) {
             out.u8(HOP_ACK).unsigned(it.toBoot()).signed(it.hop());
         } else if (body instanceof Nominate it) {
             out.u8(NOMINATE);
-            lap(it.id(), out);
+            writeLapId(it.id(), out);
             out.signed(it.hop()).unsigned(it.hopsLeft()).signed(it.leftNanos());
             out.unsigned(it.entries().size());
-            it.entries().forEach(entry -> entry(entry, out));
+            it.entries().forEach(entry -> writeEntry(entry, out));
         } else if (body instanceof Nominated it) {
             out.u8(NOMINATED);
-            lap(it.id(), out);
+            writeLapId(it.id(), out);
             out.signed(it.hop()).unsigned(it.hopsLeft()).signed(it.leftNanos());
             out.node(it.nominee()).unsigned(it.aboveTerm()).signed(it.withinNanos());
         } else if (body instanceof ChangeRow it) {
             out.u8(CHANGE_ROW).signed(it.request());
-            row(it.expected(), out);
-            rowOrNull(it.next(), out);
+            writeRow(it.expected(), out);
+            writeOptionalRow(it.next(), out);
         } else if (body instanceof RowAnswer it) {
             out.u8(ROW_ANSWER).signed(it.request());
-            rowOrNull(it.row(), out);
+            writeOptionalRow(it.row(), out);
         } else if (body instanceof HoldsRow it) {
             out.u8(HOLDS_ROW);
-            row(it.row(), out);
+            writeRow(it.row(), out);
             out.signed(it.stampNanos());
         } else if (body instanceof ReleasesRow it) {
             out.u8(RELEASES_ROW);
-            row(it.row(), out);
+            writeRow(it.row(), out);
             out.node(it.target());
         } else if (body instanceof Introduction it) {
             out.u8(INTRODUCTION).signed(it.priority()).flag(it.mayLead()).unsigned(it.term());
@@ -191,64 +194,86 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         } else if (body instanceof NewMembers it) {
             boolean isPlain = it.equals(it.withoutHistory());
             out.u8(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
-            configuration(it.members(), out);
+            writeConfiguration(it.members(), out);
             if (!isPlain) {
-                history(it.members().history(), out);
+                writeHistory(it.members().history(), out);
                 out.fixed64(it.knownDisk());
             }
         } else {
-            throw new IllegalStateException("a message without a binary form: " + body.type());
+            throw new IllegalStateException("cannot encode a message of the type " + body.type());
         }
     }
 
     @Override
     public ElectionMessage decode(byte[] bytes) throws MalformedMessage {
         ByteReader in = new ByteReader(bytes);
-        long identity = in.fixed64();
-        int boot = number(in);
+        long identity = in.readFixed64();
+        int boot = readInt(in);
         Body body = read(in);
         in.expectEnd();
         return new ElectionMessage(identity, boot, body);
     }
 
-    // the arguments are evaluated from left to right, which is the order of the bytes
+    // Java evaluates arguments from left to right, which is the order of the bytes.
     private static Body read(ByteReader in) throws MalformedMessage {
-        int kind = in.u8();
+        int kind = in.readByte();
         return switch (kind) {
-            case GREETING -> new Greeting(in.node(), term(in), term(in), in.fixed64(), in.flag(), in.flag());
+            case GREETING ->
+                new Greeting(in.readNode(), readTerm(in), readTerm(in), in.readFixed64(), in.readFlag(), in.readFlag());
             case REPLACE -> new ReplaceRequest();
-            case REPLACE_ACCEPTED -> new ReplaceAccepted(in.fixed64(), number(in), term(in), in.signed());
-            case REPLACE_REFUSED -> new ReplaceRefused(number(in), in.text(MAX_REASON_BYTES));
-            case HEARTBEAT -> new Heartbeat(term(in), in.signed(), in.flag(), release(in));
-            case HEARTBEAT_ACK -> new HeartbeatAck(number(in), term(in), in.signed(), in.flag());
-            case HEARTBEAT_NACK -> new HeartbeatNack(number(in), term(in), term(in), in.signed());
-            case PRE_CHECK -> new PreCheck(in.signed(), release(in));
+            case REPLACE_ACCEPTED -> new ReplaceAccepted(in.readFixed64(), readInt(in), readTerm(in), in.readSigned());
+            case REPLACE_REFUSED -> new ReplaceRefused(readInt(in), in.readText(MAX_REASON_BYTES));
+            case HEARTBEAT -> new Heartbeat(readTerm(in), in.readSigned(), in.readFlag(), readRelease(in));
+            case HEARTBEAT_ACK -> new HeartbeatAck(readInt(in), readTerm(in), in.readSigned(), in.readFlag());
+            case HEARTBEAT_NACK -> new HeartbeatNack(readInt(in), readTerm(in), readTerm(in), in.readSigned());
+            case PRE_CHECK -> new PreCheck(in.readSigned(), readRelease(in));
             case PRE_CHECK_ANSWER ->
-                new PreCheckAnswer(number(in), in.signed(), in.flag(), in.node(), term(in), in.signed(), term(in));
-            case VOTE -> new Vote(term(in), release(in));
-            case VOTE_GRANTED -> new VoteGranted(number(in), term(in));
-            case VOTE_REFUSED -> new VoteRefused(number(in), term(in), term(in), in.node(), in.signed());
-            case ELECTION -> new Election(in.signed());
-            case ALIVE -> new Alive(number(in), in.signed(), in.signed());
-            case CANNOT -> new Cannot(number(in), in.signed(), in.text(MAX_REASON_BYTES));
-            case HAND_OFF_REQUEST -> new HandOffRequest(term(in));
-            case HAND_OFF_DECLINED -> new HandOffDeclined(number(in), term(in), in.text(MAX_REASON_BYTES));
-            case HAND_OFF -> new HandOff(term(in), term(in));
-            case RESIGNED -> new Resigned(term(in), heir(in));
+                new PreCheckAnswer(
+                        readInt(in),
+                        in.readSigned(),
+                        in.readFlag(),
+                        in.readNode(),
+                        readTerm(in),
+                        in.readSigned(),
+                        readTerm(in));
+            case VOTE -> new Vote(readTerm(in), readRelease(in));
+            case VOTE_GRANTED -> new VoteGranted(readInt(in), readTerm(in));
+            case VOTE_REFUSED ->
+                new VoteRefused(readInt(in), readTerm(in), readTerm(in), in.readNode(), in.readSigned());
+            case ELECTION -> new Election(in.readSigned());
+            case ALIVE -> new Alive(readInt(in), in.readSigned(), in.readSigned());
+            case CANNOT -> new Cannot(readInt(in), in.readSigned(), in.readText(MAX_REASON_BYTES));
+            case HAND_OFF_REQUEST -> new HandOffRequest(readTerm(in));
+            case HAND_OFF_DECLINED -> new HandOffDeclined(readInt(in), readTerm(in), in.readText(MAX_REASON_BYTES));
+            case HAND_OFF -> new HandOff(readTerm(in), readTerm(in));
+            case RESIGNED -> new Resigned(readTerm(in), readHeir(in));
             case RING_MESSAGE ->
-                new RingMessage(KINDS.get(in.upTo(KINDS.size() - 1)), in.signed(), number(in), in.node(), nodes(in));
-            case HOP_ACK -> new HopAck(number(in), in.signed());
-            case NOMINATE -> new Nominate(lap(in), in.signed(), number(in), in.signed(), entries(in));
+                new RingMessage(
+                        KINDS.get(in.readIntUpTo(KINDS.size() - 1)),
+                        in.readSigned(),
+                        readInt(in),
+                        in.readNode(),
+                        readNodes(in));
+            case HOP_ACK -> new HopAck(readInt(in), in.readSigned());
+            case NOMINATE ->
+                new Nominate(readLapId(in), in.readSigned(), readInt(in), in.readSigned(), readEntries(in));
             case NOMINATED ->
-                new Nominated(lap(in), in.signed(), number(in), in.signed(), node(in), term(in), in.signed());
-            case CHANGE_ROW -> new ChangeRow(in.signed(), row(in), rowOrNull(in));
-            case ROW_ANSWER -> new RowAnswer(in.signed(), rowOrNull(in));
-            case HOLDS_ROW -> new HoldsRow(row(in), in.signed());
-            case RELEASES_ROW -> new ReleasesRow(row(in), in.node());
-            case INTRODUCTION -> new Introduction(priority(in), in.flag(), term(in));
-            case MARKED -> new Marked(new Configuration.Id(term(in), term(in)), readUnmarkedBody(in));
-            case NEW_MEMBERS -> new NewMembers(configuration(in), 0);
-            case MEMBERS_WITH_HISTORY -> new NewMembers(configuration(in).with(history(in)), in.fixed64());
+                new Nominated(
+                        readLapId(in),
+                        in.readSigned(),
+                        readInt(in),
+                        in.readSigned(),
+                        readRequiredNode(in),
+                        readTerm(in),
+                        in.readSigned());
+            case CHANGE_ROW -> new ChangeRow(in.readSigned(), readRow(in), readOptionalRow(in));
+            case ROW_ANSWER -> new RowAnswer(in.readSigned(), readOptionalRow(in));
+            case HOLDS_ROW -> new HoldsRow(readRow(in), in.readSigned());
+            case RELEASES_ROW -> new ReleasesRow(readRow(in), in.readNode());
+            case INTRODUCTION -> new Introduction(readPriority(in), in.readFlag(), readTerm(in));
+            case MARKED -> new Marked(new Configuration.Id(readTerm(in), readTerm(in)), readUnmarkedBody(in));
+            case NEW_MEMBERS -> new NewMembers(readConfiguration(in), 0);
+            case MEMBERS_WITH_HISTORY -> new NewMembers(readConfiguration(in).with(readHistory(in)), in.readFixed64());
             default -> throw new MalformedMessage("a message of the unknown kind " + kind);
         };
     }
@@ -261,7 +286,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return body;
     }
 
-    private static void configuration(Configuration configuration, ByteWriter out) {
+    private static void writeConfiguration(Configuration configuration, ByteWriter out) {
         out.unsigned(configuration.term()).unsigned(configuration.version());
         out.unsigned(configuration.members().size());
         for (Configuration.Member each : configuration.members()) {
@@ -270,17 +295,17 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
     }
 
-    private static Configuration configuration(ByteReader in) throws MalformedMessage {
-        long term = term(in);
-        long version = term(in);
+    private static Configuration readConfiguration(ByteReader in) throws MalformedMessage {
+        long term = readTerm(in);
+        long version = readTerm(in);
         List<Configuration.Member> members = new ArrayList<>();
-        for (int left = in.upTo(Configuration.MOST_MEMBERS); left > 0; left--) {
+        for (int left = in.readIntUpTo(Configuration.MOST_MEMBERS); left > 0; left--) {
             members.add(new Configuration.Member(
-                    node(in),
-                    ROLES.get(in.upTo(ROLES.size() - 1)),
-                    priority(in),
-                    in.text(Configuration.MOST_ADDRESS_CHARS),
-                    in.fixed64()));
+                    readRequiredNode(in),
+                    ROLES.get(in.readIntUpTo(ROLES.size() - 1)),
+                    readPriority(in),
+                    in.readText(Configuration.MOST_ADDRESS_CHARS),
+                    in.readFixed64()));
         }
         try {
             return new Configuration(term, version, members);
@@ -289,59 +314,59 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
     }
 
-    private static void history(History history, ByteWriter out) {
+    private static void writeHistory(History history, ByteWriter out) {
         out.unsigned(history.steps().size());
         history.steps().forEach(step -> out.signed(step.digest()).node(step.soleVoter()));
-        nodes(history.removed(), out);
+        writeNodes(history.removed(), out);
     }
 
-    private static History history(ByteReader in) throws MalformedMessage {
+    private static History readHistory(ByteReader in) throws MalformedMessage {
         List<History.Step> steps = new ArrayList<>();
-        for (int left = in.upTo(History.MOST_STEPS); left > 0; left--) {
-            steps.add(new History.Step((int) in.signed(), in.node()));
+        for (int left = in.readIntUpTo(History.MOST_STEPS); left > 0; left--) {
+            steps.add(new History.Step((int) in.readSigned(), in.readNode()));
         }
-        return new History(steps, nodes(in));
+        return new History(steps, readNodes(in));
     }
 
-    private static void release(Release release, ByteWriter out) {
+    private static void writeRelease(Release release, ByteWriter out) {
         out.flag(release != null);
         if (release != null) {
             out.node(release.leader()).unsigned(release.term());
         }
     }
 
-    private static Release release(ByteReader in) throws MalformedMessage {
-        if (!in.flag()) {
+    private static Release readRelease(ByteReader in) throws MalformedMessage {
+        if (!in.readFlag()) {
             return null;
         }
-        var leader = in.node();
+        var leader = in.readNode();
         if (leader == null) {
             throw new MalformedMessage("a lease release that names no leader");
         }
-        return new Release(leader, term(in));
+        return new Release(leader, readTerm(in));
     }
 
-    private static void heir(Heir heir, ByteWriter out) {
+    private static void writeHeir(Heir heir, ByteWriter out) {
         out.node(heir == null ? null : heir.node());
         if (heir != null) {
             out.unsigned(heir.boot()).unsigned(heir.term());
         }
     }
 
-    private static Heir heir(ByteReader in) throws MalformedMessage {
-        NodeId node = in.node();
-        return node == null ? null : new Heir(node, number(in), term(in));
+    private static Heir readHeir(ByteReader in) throws MalformedMessage {
+        NodeId node = in.readNode();
+        return node == null ? null : new Heir(node, readInt(in), readTerm(in));
     }
 
-    private static void row(RegisterRow row, ByteWriter out) {
+    private static void writeRow(RegisterRow row, ByteWriter out) {
         out.unsigned(row.term()).node(row.holder()).fixed64(row.identity()).unsigned(row.version());
     }
 
-    private static RegisterRow row(ByteReader in) throws MalformedMessage {
-        long term = term(in);
-        NodeId holder = in.node();
-        long identity = in.fixed64();
-        long version = in.unsigned();
+    private static RegisterRow readRow(ByteReader in) throws MalformedMessage {
+        long term = readTerm(in);
+        NodeId holder = in.readNode();
+        long identity = in.readFixed64();
+        long version = in.readUnsigned();
         try {
             return new RegisterRow(term, holder, identity, version);
         } catch (IllegalArgumentException e) {
@@ -349,84 +374,84 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
     }
 
-    private static void rowOrNull(RegisterRow row, ByteWriter out) {
+    private static void writeOptionalRow(RegisterRow row, ByteWriter out) {
         out.flag(row != null);
         if (row != null) {
-            row(row, out);
+            writeRow(row, out);
         }
     }
 
-    private static RegisterRow rowOrNull(ByteReader in) throws MalformedMessage {
-        return in.flag() ? row(in) : null;
+    private static RegisterRow readOptionalRow(ByteReader in) throws MalformedMessage {
+        return in.readFlag() ? readRow(in) : null;
     }
 
-    private static void lap(LapId lap, ByteWriter out) {
+    private static void writeLapId(LapId lap, ByteWriter out) {
         out.node(lap.initiator()).unsigned(lap.boot()).signed(lap.seq());
     }
 
-    private static LapId lap(ByteReader in) throws MalformedMessage {
-        return new LapId(node(in), number(in), in.signed());
+    private static LapId readLapId(ByteReader in) throws MalformedMessage {
+        return new LapId(readRequiredNode(in), readInt(in), in.readSigned());
     }
 
-    private static void entry(LapEntry entry, ByteWriter out) {
+    private static void writeEntry(LapEntry entry, ByteWriter out) {
         out.node(entry.node()).signed(entry.priority()).flag(entry.eligible()).flag(entry.yes());
         out.node(entry.leader()).unsigned(entry.term()).signed(entry.barredNanos());
         out.unsigned(entry.promisedTerm());
-        nodes(entry.proven(), out);
+        writeNodes(entry.proven(), out);
     }
 
-    private static List<LapEntry> entries(ByteReader in) throws MalformedMessage {
+    private static List<LapEntry> readEntries(ByteReader in) throws MalformedMessage {
         List<LapEntry> entries = new ArrayList<>();
-        for (int left = in.upTo(RingMessage.MOST_IDS); left > 0; left--) {
+        for (int left = in.readIntUpTo(RingMessage.MOST_IDS); left > 0; left--) {
             entries.add(new LapEntry(
-                    node(in),
-                    priority(in),
-                    in.flag(),
-                    in.flag(),
-                    in.node(),
-                    term(in),
-                    in.signed(),
-                    term(in),
-                    nodes(in)));
+                    readRequiredNode(in),
+                    readPriority(in),
+                    in.readFlag(),
+                    in.readFlag(),
+                    in.readNode(),
+                    readTerm(in),
+                    in.readSigned(),
+                    readTerm(in),
+                    readNodes(in)));
         }
         return entries;
     }
 
-    private static int priority(ByteReader in) throws MalformedMessage {
-        long priority = in.signed();
+    private static int readPriority(ByteReader in) throws MalformedMessage {
+        long priority = in.readSigned();
         if (priority != (int) priority) {
             throw new MalformedMessage("an out-of-range priority of " + priority);
         }
         return (int) priority;
     }
 
-    private static void nodes(List<NodeId> nodes, ByteWriter out) {
+    private static void writeNodes(List<NodeId> nodes, ByteWriter out) {
         out.unsigned(nodes.size());
         nodes.forEach(out::node);
     }
 
-    private static List<NodeId> nodes(ByteReader in) throws MalformedMessage {
+    private static List<NodeId> readNodes(ByteReader in) throws MalformedMessage {
         List<NodeId> nodes = new ArrayList<>();
-        for (int left = in.upTo(RingMessage.MOST_IDS); left > 0; left--) {
-            nodes.add(node(in));
+        for (int left = in.readIntUpTo(RingMessage.MOST_IDS); left > 0; left--) {
+            nodes.add(readRequiredNode(in));
         }
         return nodes;
     }
 
-    private static NodeId node(ByteReader in) throws MalformedMessage {
-        NodeId node = in.node();
+    private static NodeId readRequiredNode(ByteReader in) throws MalformedMessage {
+        NodeId node = in.readNode();
         if (node == null) {
             throw new MalformedMessage("a list of nodes that contains the invalid number 0");
         }
         return node;
     }
 
-    private static int number(ByteReader in) throws MalformedMessage {
-        return in.upTo(Integer.MAX_VALUE);
+    private static int readInt(ByteReader in) throws MalformedMessage {
+        return in.readIntUpTo(Integer.MAX_VALUE);
     }
 
-    private static long term(ByteReader in) throws MalformedMessage {
-        long term = in.unsigned();
+    private static long readTerm(ByteReader in) throws MalformedMessage {
+        long term = in.readUnsigned();
         if (term < 0 || term > ElectionMessage.MAX_TERM) {
             throw new MalformedMessage("an out-of-range term of " + Long.toUnsignedString(term));
         }

@@ -9,9 +9,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Authenticates the frames of one direction of a connection: each has a tag over its sequence number, its channel and its payload,
- * with a key that only both sides know. So changed, missing, repeated and inserted frames are detected. Encrypts nothing. Not
- * thread-safe.
+ * Authenticates the frames of one direction of a connection: each has a tag over its sequence number, its channel and
+ * its payload, with a key that only both sides know. So changed, missing, repeated and inserted frames are detected.
+ * Encrypts nothing. Not thread-safe.
  */
 public final class FrameAuthenticator {
     /** The length of a tag in bytes. */
@@ -36,7 +36,7 @@ public final class FrameAuthenticator {
     /** Appends the tag of the next frame to the payload. */
     public byte[] sign(int channel, byte[] payload) {
         byte[] signed = Arrays.copyOf(payload, payload.length + TAG_BYTES);
-        System.arraycopy(tag(channel, payload, payload.length), 0, signed, payload.length, TAG_BYTES);
+        System.arraycopy(computeNextTag(channel, payload, payload.length), 0, signed, payload.length, TAG_BYTES);
         return signed;
     }
 
@@ -50,14 +50,14 @@ public final class FrameAuthenticator {
         if (length < 0) {
             throw new MalformedMessage("a frame without an authentication tag");
         }
-        byte[] tag = tag(channel, signed, length);
+        byte[] tag = computeNextTag(channel, signed, length);
         if (!MessageDigest.isEqual(tag, Arrays.copyOfRange(signed, length, signed.length))) {
             throw new MalformedMessage("a frame that was not made with the key of this connection");
         }
         return Arrays.copyOf(signed, length);
     }
 
-    private byte[] tag(int channel, byte[] payload, int length) {
+    private byte[] computeNextTag(int channel, byte[] payload, int length) {
         ByteBuffer.wrap(head).putLong(number++).put((byte) channel);
         mac.update(head);
         mac.update(payload, 0, length);

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
- * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and payload.
- * Channel 0 controls the connection; the others are named in the greeting. With a shared key, each payload ends with the tag of a
- * {@link FrameAuthenticator}.
+ * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and
+ * payload. Channel 0 controls the connection; the others are named in the greeting. With a shared key, each payload
+ * ends with the tag of a {@link FrameAuthenticator}.
  */
 public final class Frames {
     /** The number of bytes before the channel: length and checksum. */
@@ -54,7 +54,7 @@ public final class Frames {
         }
 
         /** Adds a tag to all later frames. */
-        public void authenticate(FrameAuthenticator outgoing) {
+        public void enableAuthentication(FrameAuthenticator outgoing) {
             authenticator = outgoing;
         }
 
@@ -62,7 +62,7 @@ public final class Frames {
         public boolean add(int channel, byte[] payload) {
             int tag = authenticator == null ? 0 : FrameAuthenticator.TAG_BYTES;
             if ((long) pending + PREFIX + 1 + payload.length + tag > maxBytes) {
-                // not signed, because a dropped frame must not use up a sequence number
+                // Return before signing, because a dropped frame must not use up a sequence number.
                 return false;
             }
             byte[] body = authenticator == null ? payload : authenticator.sign(channel, payload);
@@ -110,7 +110,10 @@ public final class Frames {
         }
     }
 
-    /** Splits a stream of bytes into frames. Buffers at most one frame of the permitted size and one read. Not thread-safe. */
+    /**
+     * Splits a stream of bytes into frames. Buffers at most one frame of the permitted size and one read. Not
+     * thread-safe.
+     */
     public static final class Reader {
         private static final int SMALL = 8 * 1024;
 
@@ -137,23 +140,26 @@ public final class Frames {
         /**
          * Creates a reader at the start of a stream.
          *
-         * @param maxFrame the most bytes of channel and payload
+         * @param maxFrame the maximum size of a frame's channel and payload, in bytes
          */
         public Reader(int maxFrame) {
             this.maxFrame = maxFrame;
         }
 
         /** Changes the largest permitted frame. */
-        public void maxFrame(int bytes) {
+        public void setMaxFrame(int bytes) {
             maxFrame = bytes;
         }
 
         /** Checks and removes the tags of all later frames. */
-        public void authenticate(FrameAuthenticator incoming) {
+        public void enableAuthentication(FrameAuthenticator incoming) {
             authenticator = incoming;
         }
 
-        /** Reads from the source once. Returns the number of bytes, 0 if there are none now, -1 at the end of the stream. */
+        /**
+         * Reads from the source once. Returns the number of bytes, 0 if there are none now, -1 at the end of the
+         * stream.
+         */
         public int readFrom(ReadableByteChannel source) throws IOException {
             return source.read(buffer);
         }
@@ -161,7 +167,7 @@ public final class Frames {
         /**
          * Returns the payload of the next frame, or null if it is not complete. {@link #channel} returns its channel.
          *
-         * @throws MalformedMessage if the next bytes are no frame, one that is too large, or one with a wrong tag
+         * @throws MalformedMessage if the next bytes are not a frame, or the frame is too large or has a wrong tag
          */
         public byte[] next() throws MalformedMessage {
             int available = buffer.position();

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The first frame of both sides of a connection.
+ * The greeting, which is the first frame that each side of a connection sends.
  *
  * @param version the protocol version; if it is not the receiver's, the other fields are not read
  * @param cluster the name of the cluster
@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param identity the random number of the sender's data directory
  * @param session a random number of the sender's process
  * @param facts the settings that must be equal on all nodes, by name
- * @param profile a text about the sender for the listeners of its peers
+ * @param profile the role and priority of the sender, as a text
  * @param channels the names of the sender's channels; the first one has number 1
  */
 public record Hello(
@@ -56,31 +56,31 @@ public record Hello(
         return out.toByteArray();
     }
 
-    /** Decodes a greeting. One of another protocol version has only its version. */
+    /** Decodes a greeting. If it has another protocol version, only the version is read. */
     public static Hello decode(ByteReader in) throws MalformedMessage {
-        if (in.fixed64() != MAGIC) {
+        if (in.readFixed64() != MAGIC) {
             throw new MalformedMessage("data that is not a Regente greeting");
         }
-        int version = in.upTo(Integer.MAX_VALUE);
+        int version = in.readIntUpTo(Integer.MAX_VALUE);
         if (version != Frames.PROTOCOL_VERSION) {
             return new Hello(version, "", null, null, 0, 0, Map.of(), "", List.of());
         }
-        String cluster = in.text(MAX_TEXT);
-        NodeId from = in.node();
-        NodeId to = in.node();
+        String cluster = in.readText(MAX_TEXT);
+        NodeId from = in.readNode();
+        NodeId to = in.readNode();
         if (from == null || to == null) {
             throw new MalformedMessage("a greeting without a sender or a receiver");
         }
-        long identity = in.fixed64();
-        long session = in.fixed64();
+        long identity = in.readFixed64();
+        long session = in.readFixed64();
         Map<String, String> facts = new TreeMap<>();
-        for (int rest = in.upTo(MAX_FACTS); rest > 0; rest--) {
-            facts.put(in.text(MAX_TEXT), in.text(MAX_TEXT));
+        for (int rest = in.readIntUpTo(MAX_FACTS); rest > 0; rest--) {
+            facts.put(in.readText(MAX_TEXT), in.readText(MAX_TEXT));
         }
-        String profile = in.text(MAX_TEXT);
+        String profile = in.readText(MAX_TEXT);
         List<String> channels = new ArrayList<>();
-        for (int rest = in.upTo(MAX_CHANNELS); rest > 0; rest--) {
-            channels.add(in.text(MAX_TEXT));
+        for (int rest = in.readIntUpTo(MAX_CHANNELS); rest > 0; rest--) {
+            channels.add(in.readText(MAX_TEXT));
         }
         in.expectEnd();
         return new Hello(version, cluster, from, to, identity, session, facts, profile, channels);

@@ -24,7 +24,7 @@ public final class Parts {
     private int channel;
 
     /** Returns the part of a message that begins at this offset. */
-    public static byte[] cut(int channel, byte[] message, int offset) {
+    public static byte[] createPart(int channel, byte[] message, int offset) {
         int length = Math.min(BYTES, message.length - offset);
         byte[] part = new byte[HEADER + length];
         part[0] = (byte) channel;
@@ -36,9 +36,9 @@ public final class Parts {
     /**
      * Adds a part, and returns the message if that was its last. {@link #channel} returns its channel.
      *
-     * @throws MalformedMessage if this is no part of the present message, or the message becomes larger than a frame
+     * @throws MalformedMessage if this is not a part of the present message, or the message becomes larger than a frame
      */
-    public Optional<byte[]> join(byte[] part) throws MalformedMessage {
+    public Optional<byte[]> addPart(byte[] part) throws MalformedMessage {
         if (part.length <= HEADER || part[0] == Frames.CONTROL || (part[1] != 0 && part[1] != 1)) {
             throw new MalformedMessage("a malformed part of a message");
         }
@@ -60,7 +60,7 @@ public final class Parts {
         return Optional.of(message);
     }
 
-    /** Returns the channel of the message that {@link #join} returned last. */
+    /** Returns the channel of the message that {@link #addPart} returned last. */
     public int channel() {
         return channel;
     }

@@ -18,7 +18,7 @@ public enum RoundKind {
     }
 
     /** Returns the time stamp of a heartbeat or acknowledgement. */
-    public static long stamp(Body body) {
+    public static long extractStamp(Body body) {
         if (body instanceof Heartbeat beat) {
             return beat.stampNanos();
         }

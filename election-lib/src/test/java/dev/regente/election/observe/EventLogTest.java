@@ -113,7 +113,7 @@ class EventLogTest {
     @Test
     void invalidArgumentsAreRejected() throws IOException {
         assertThatThrownBy(() -> EventLog.open(file, 1, 100, 1))
-                .hasMessage("an event log of 100 bytes is too small: at least 4096");
+                .hasMessage("an event log of 100 bytes is too small: at least 4096 bytes are needed");
         assertThatThrownBy(() -> EventLog.open(file, 1, 5000, -1))
                 .hasMessage("an event log keeps 0 to 1000 older files, not -1");
         Files.createDirectories(file);

@@ -44,13 +44,13 @@ class ForkTest {
         "1 12 123, 5, 1 14 145 1456, 2, n1"
     })
     void forkIsFoundFromBothSides(String one, long oneTerm, String other, long otherTerm, String expected) {
-        Optional<Fork> fork = Fork.of(after(one, oneTerm), after(other, otherTerm));
+        Optional<Fork> fork = Fork.detect(after(one, oneTerm), after(other, otherTerm));
         assertThat(fork.map(it -> it.soleVoter() == null
                                 ? "several"
                                 : it.soleVoter().toString())
                         .orElse("none"))
                 .isEqualTo(expected);
-        assertThat(Fork.of(after(other, otherTerm), after(one, oneTerm))).isEqualTo(fork);
+        assertThat(Fork.detect(after(other, otherTerm), after(one, oneTerm))).isEqualTo(fork);
     }
 
     @Test
@@ -59,7 +59,7 @@ class ForkTest {
         assertThat(late.history().steps()).hasSize(History.MOST_STEPS);
         assertThat(late.history().removed()).containsExactly(NodeId.of(4));
         assertThat(Configuration.fromValue(late.toValue())).isEqualTo(late);
-        assertThat(Fork.of(after("123 12 125", 1), late)).isEmpty();
+        assertThat(Fork.detect(after("123 12 125", 1), late)).isEmpty();
         assertThat(late.next(2, voters("1234"), List.of()).history().removed()).isEmpty();
     }
 }

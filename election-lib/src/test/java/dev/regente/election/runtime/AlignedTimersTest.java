@@ -34,7 +34,7 @@ class AlignedTimersTest {
 
         RepeatingTimer(String name) {
             this.name = name;
-            this.beat = aligned.timer(this::fire);
+            this.beat = aligned.createTimer(this::fire);
         }
 
         private void fire() {
@@ -93,7 +93,7 @@ class AlignedTimersTest {
     void stoppedTimerDoesNotFireEvenInCurrentRound() {
         RepeatingTimer first = new RepeatingTimer("a");
         RepeatingTimer second = new RepeatingTimer("b");
-        AlignedTimers.Timer stops = aligned.timer(second.beat::stop);
+        AlignedTimers.Timer stops = aligned.createTimer(second.beat::stop);
         first.start();
         stops.start();
         second.start();
@@ -126,7 +126,7 @@ class AlignedTimersTest {
         for (int i = 0; i < 20; i++) {
             int which = i;
             started.add(-1L);
-            all.add(aligned.timer(() -> {
+            all.add(aligned.createTimer(() -> {
                 dueAfter.add(timers.now() - started.get(which));
                 if (random.nextInt(8) > 0) {
                     started.set(which, timers.now());

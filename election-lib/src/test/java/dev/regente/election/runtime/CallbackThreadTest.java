@@ -34,7 +34,7 @@ class CallbackThreadTest {
         begun.await();
         assertThat(callbacks.describe())
                 .matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
-        assertThat(callbacks.stuckStackTrace().getStackTrace())
+        assertThat(callbacks.captureStuckStackTrace().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));
         free.countDown();
         callbacks.awaitQueued();

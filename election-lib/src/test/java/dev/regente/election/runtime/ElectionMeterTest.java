@@ -18,45 +18,46 @@ class ElectionMeterTest {
 
     private final class RecordingListener implements ElectionMeter.Listener {
         @Override
-        public void leadExtended(long slackNanos) {
+        public void onLeadershipExtended(long slackNanos) {
             measured.add("slack " + slackNanos / MILLI);
         }
 
         @Override
-        public void recordDurable(long nanos) {
+        public void onRecordDurable(long nanos) {
             measured.add("durable " + nanos / MILLI);
         }
 
         @Override
-        public void echo(int peer, long nanos) {
+        public void onHeartbeatAcknowledged(int peer, long nanos) {
             measured.add("echo " + peer + " " + nanos / MILLI);
         }
 
         @Override
-        public void heartbeatsMissed(int leader, long count) {
+        public void onHeartbeatsMissed(int leader, long count) {
             measured.add("missed " + leader + " " + count);
         }
 
         @Override
-        public void paused(long nanos) {
+        public void onProcessPaused(long nanos) {
             measured.add("paused " + nanos / MILLI);
         }
     }
 
     private void heartbeat(long millis, NodeId from) {
-        meter.received(from, new ElectionMessage.Heartbeat(1, 0, true, null), millis * MILLI);
+        meter.onMessageReceived(from, new ElectionMessage.Heartbeat(1, 0, true, null), millis * MILLI);
     }
 
     private void ack(long millis, long term, long stampMillis) {
-        meter.received(PEER, new ElectionMessage.HeartbeatAck(1, term, stampMillis * MILLI, true), millis * MILLI);
+        meter.onMessageReceived(
+                PEER, new ElectionMessage.HeartbeatAck(1, term, stampMillis * MILLI, true), millis * MILLI);
     }
 
     private void leadUntil(long millis, long token, long untilMillis) {
-        meter.published(new ElectionNotice.LeadUntil(token, untilMillis * MILLI), millis * MILLI);
+        meter.onNotice(new ElectionNotice.LeadUntil(token, untilMillis * MILLI), millis * MILLI);
     }
 
     private void timerFired(long millis, long dueMillis) {
-        meter.timerFired(dueMillis * MILLI, millis * MILLI);
+        meter.onTimerFired(dueMillis * MILLI, millis * MILLI);
     }
 
     @Test
@@ -101,7 +102,7 @@ class ElectionMeterTest {
 
     @Test
     void writeIsMeasuredFromRequestToDurability() {
-        meter.recordDurable(10 * MILLI, 13 * MILLI);
+        meter.onRecordDurable(10 * MILLI, 13 * MILLI);
         assertThat(measured).containsExactly("durable 3");
     }
 }

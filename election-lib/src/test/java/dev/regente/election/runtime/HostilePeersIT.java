@@ -44,7 +44,7 @@ class HostilePeersIT {
                 "hello",
                 List.of("toy"));
         Frames.Queue queue = new Frames.Queue(1 << 20);
-        queue.add(Frames.CONTROL, Control.hello(hello));
+        queue.add(Frames.CONTROL, Control.encodeHello(hello));
         queue.add(1, "believe me".getBytes(StandardCharsets.UTF_8));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         queue.drainTo(Channels.newChannel(out));

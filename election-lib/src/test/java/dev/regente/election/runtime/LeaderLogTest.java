@@ -40,7 +40,7 @@ class LeaderLogTest {
             0,
             new LeaderLog.View() {
                 @Override
-                public Map<NodeId, String> links() {
+                public Map<NodeId, String> describeLinks() {
                     return links;
                 }
 
@@ -50,22 +50,22 @@ class LeaderLogTest {
                 }
 
                 @Override
-                public Optional<String> clockProblem() {
+                public Optional<String> describeClockProblem() {
                     return clockProblem;
                 }
 
                 @Override
-                public Optional<String> whyNotRenewed() {
+                public Optional<String> describeRenewalFailure() {
                     return storeProblem;
                 }
 
                 @Override
-                public Optional<String> storeProblem() {
+                public Optional<String> describeStoreProblem() {
                     return storeProblem;
                 }
 
                 @Override
-                public Optional<String> slowness() {
+                public Optional<String> describeTimingProblem() {
                     return slowness;
                 }
 
@@ -75,7 +75,7 @@ class LeaderLogTest {
                 }
 
                 @Override
-                public String state(String election) {
+                public String describeState(String election) {
                     return "No leader: no node has been elected yet.";
                 }
             },
@@ -83,7 +83,7 @@ class LeaderLogTest {
             line -> lines.add("WARN " + line));
 
     private void publish(String election, ElectionNotice notice) {
-        log.add(election, notice, now);
+        log.queueNotice(election, notice, now);
     }
 
     private void advanceSeconds(long seconds) {
@@ -108,7 +108,7 @@ class LeaderLogTest {
 
     @Test
     void leaderIsLoggedOnceWithToken() {
-        log.opened("", now);
+        log.onElectionOpened("", now);
         publish("", new LeaderChanged(N3, 4, true, "heard"));
         publish("", new LeaderChanged(N3, 4, false, "heard"));
         advanceSeconds(1);
@@ -129,7 +129,7 @@ class LeaderLogTest {
 
     @Test
     void slownessIsReportedWhenItLasts() {
-        log.opened("", now);
+        log.onElectionOpened("", now);
         slowness = Optional.of("too slow");
         advanceSeconds(10);
         assertLogged("WARN Node 1 has had no leader for 10 s: no node has been elected yet.");
@@ -150,7 +150,7 @@ class LeaderLogTest {
 
     @Test
     void removedNodeSaysSoOnceAndMissesNoLeader() {
-        log.opened("", now);
+        log.onElectionOpened("", now);
         Roster others = new Roster(List.of(
                 new Roster.Member(N2, Roster.Role.VOTER, 0),
                 new Roster.Member(N3, Roster.Role.VOTER, 0),
@@ -167,7 +167,7 @@ class LeaderLogTest {
     @Test
     void sameChangeOfManyElectionsIsOneLine() {
         for (int i = 1; i <= 7; i++) {
-            log.opened("duty-" + i, now);
+            log.onElectionOpened("duty-" + i, now);
             publish("duty-" + i, i == 7 ? new Elected(9) : new LeaderChanged(N2, i, false, "heard"));
         }
         advanceSeconds(1);
@@ -178,24 +178,24 @@ class LeaderLogTest {
 
     @Test
     void closedElectionIsNotReportedAsLeaderless() {
-        log.opened("duty", now);
+        log.onElectionOpened("duty", now);
         publish("duty", new LeaderChanged(N1, 1, false, "won"));
         publish("duty", new Elected(1));
         publish("duty", new Revoked(1, ElectionNotice.Reason.CLOSED));
         publish("duty", new LeaderChanged(null, 0, false, "closed"));
-        log.closed("duty");
+        log.onElectionClosed("duty");
         advanceSeconds(100);
         assertLogged(
                 "INFO Node 1 is now the leader in 'duty' (token 1).",
                 "INFO Node 1 is no longer the leader in 'duty' (token 1): it has left that election.");
-        log.opened("duty", now);
+        log.onElectionOpened("duty", now);
         advanceSeconds(10);
         assertThat(lines).singleElement().asString().startsWith("WARN Node 1 has had no leader in 'duty' for 10 s");
     }
 
     @Test
     void startingNodeWaitsOneMinuteForItsPeersAndThenWarnsRarely() {
-        log.opened("", now);
+        log.onElectionOpened("", now);
         links.put(N2, "connection refused");
         links.put(N3, "refused: it belongs to the cluster 'others'");
         advanceSeconds(9);
@@ -222,7 +222,7 @@ class LeaderLogTest {
     @Test
     void waitForAnUnknownHolderIsAWarningOnlyAfterALeaderWasKnown() {
         waitsForUnknownHolder = true;
-        log.opened("", now);
+        log.onElectionOpened("", now);
         advanceSeconds(70);
         assertLogged(
                 "INFO Node 1 has had no leader for 10 s: no node has been elected yet.",
@@ -274,7 +274,7 @@ class LeaderLogTest {
 
     @Test
     void silentDatabaseIsNamedAsCause() {
-        log.opened("", now);
+        log.onElectionOpened("", now);
         publish("", new LeaderChanged(N1, 5, false, "won"));
         publish("", new Elected(5));
         advanceSeconds(1);

@@ -57,7 +57,7 @@ class NodeLoopIT {
             n3.awaitEvent("received good morning from n1");
             n3.ask(Toy.send(1, "good evening"));
             n1.awaitEvent("received good evening from n3");
-            assertThat(n1.node.links()).containsEntry(NodeId.of(2), "connected");
+            assertThat(n1.node.describeLinks()).containsEntry(NodeId.of(2), "connected");
             n3.stop();
             n1.awaitEvent("down n3");
             n2.awaitEvent("down n3");
@@ -103,7 +103,8 @@ class NodeLoopIT {
         for (int life = 0; life < 2; life++) {
             try (DataDirectory data = DataDirectory.open(directory, "toys", NodeId.of(1))) {
                 ToyNode n1 = node(1);
-                n1.stores = Map.of("last", data.records("last"), "log", data.journal("log", value -> false));
+                n1.stores =
+                        Map.of("last", data.openRecordStore("last"), "log", data.openJournal("log", value -> false));
                 try (n1) {
                     n1.start();
                     if (life == 0) {
@@ -128,7 +129,7 @@ class NodeLoopIT {
         ToyNode n1 = node(1);
         try (DataDirectory data = DataDirectory.open(directory, "toys", NodeId.of(1));
                 n1) {
-            Store store = data.records("last");
+            Store store = data.openRecordStore("last");
             store.close();
             n1.stores = Map.of("last", store);
             n1.start();
@@ -321,8 +322,8 @@ class NodeLoopIT {
     private void assertRefused(ToyNode refused, ToyNode by, String reason) throws Exception {
         NodeId peer = NodeId.of(by.self);
         await(
-                () -> refused.node.links().getOrDefault(peer, "").contains(reason),
-                () -> "n" + refused.self + " says " + refused.node.links());
+                () -> refused.node.describeLinks().getOrDefault(peer, "").contains(reason),
+                () -> "n" + refused.self + " says " + refused.node.describeLinks());
         assertThat(refused.seen).doesNotContain("up " + peer);
     }
 
@@ -368,10 +369,10 @@ class NodeLoopIT {
             lost.start();
             await(
                     () -> lost.node
-                            .links()
+                            .describeLinks()
                             .getOrDefault(NodeId.of(1), "")
                             .contains("tried to connect to n1, but reached n2"),
-                    () -> "n3 says " + lost.node.links());
+                    () -> "n3 says " + lost.node.describeLinks());
             lost.awaitEvent("up n2");
             assertThat(n2.stopReason.get()).isNull();
         }

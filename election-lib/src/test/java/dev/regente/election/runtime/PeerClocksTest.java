@@ -58,7 +58,7 @@ class PeerClocksTest {
             nodes.put(id, new Node(id));
         }
         nodes.forEach((id, node) ->
-                nodes.keySet().stream().filter(peer -> !peer.equals(id)).forEach(node.clocks::linkUp));
+                nodes.keySet().stream().filter(peer -> !peer.equals(id)).forEach(node.clocks::onLinkUp));
         deliver();
     }
 
@@ -66,7 +66,7 @@ class PeerClocksTest {
         while (!network.isEmpty()) {
             Message next = network.remove(0);
             try {
-                nodes.get(next.to()).clocks.received(next.from(), next.bytes());
+                nodes.get(next.to()).clocks.onMessage(next.from(), next.bytes());
             } catch (MalformedMessage e) {
                 throw new AssertionError(e);
             }
@@ -83,15 +83,15 @@ class PeerClocksTest {
 
     /** The node loses a peer, and the peer loses it. */
     private void disconnect(NodeId a, NodeId b) {
-        nodes.get(a).clocks.linkDown(b);
-        nodes.get(b).clocks.linkDown(a);
+        nodes.get(a).clocks.onLinkDown(b);
+        nodes.get(b).clocks.onLinkDown(a);
     }
 
     @Test
     void roundTripIsThatOfTheQuickestMajority() {
         PeerClocks clocks = nodes.get(N1).clocks;
         for (NodeId peer : List.of(N2, N3)) {
-            clocks.linkUp(peer);
+            clocks.onLinkUp(peer);
             millis += 100L * peer.number();
             deliver();
         }
@@ -140,7 +140,7 @@ class PeerClocksTest {
     void stoppedMonotonicClockMakesNoOtherClockLookWrong() {
         disconnect(N3, N1);
         suspendN3(DAY);
-        nodes.get(N3).clocks.monotonicClockStopped();
+        nodes.get(N3).clocks.onMonotonicClockStopped();
         assertThat(nodes.get(N3).compare().offset()).isEmpty();
         deliver();
         assertThat(nodes.get(N3).compare().offset()).contains(Duration.ZERO);
@@ -155,7 +155,7 @@ class PeerClocksTest {
         advance(10);
         assertThat(nodes.get(N3).compare().problem().orElseThrow())
                 .startsWith("the wall clock of n2 is 24 h ahead of that of n3; too few clocks are known");
-        nodes.get(N3).clocks.linkUp(N1);
+        nodes.get(N3).clocks.onLinkUp(N1);
         deliver();
         assertThat(nodes.get(N3).compare().correction()).isEqualTo(DAY.negated());
     }
@@ -163,10 +163,10 @@ class PeerClocksTest {
     @Test
     void slowAnswerDoesNotReplaceBetterReading() throws MalformedMessage {
         advance(1);
-        nodes.get(N1).clocks.linkUp(N2);
+        nodes.get(N1).clocks.onLinkUp(N2);
         Message question = network.remove(0);
         millis += 60_000;
-        nodes.get(N2).clocks.received(N1, question.bytes());
+        nodes.get(N2).clocks.onMessage(N1, question.bytes());
         deliver();
         assertThat(nodes.get(N1).compare().offsets().get(N2)).isZero();
     }
@@ -174,11 +174,11 @@ class PeerClocksTest {
     @Test
     void answersThatWereNotAskedForAreIgnoredAndImpossibleOnesRefused() throws MalformedMessage {
         Node node = nodes.get(N1);
-        node.clocks.received(N2, new ByteWriter().u8(2).signed(5).signed(0).toByteArray());
-        node.clocks.received(N2, new byte[] {9, 1, 1});
+        node.clocks.onMessage(N2, new ByteWriter().u8(2).signed(5).signed(0).toByteArray());
+        node.clocks.onMessage(N2, new byte[] {9, 1, 1});
         assertThat(node.compare().problem()).isEmpty();
         byte[] impossible =
                 new ByteWriter().u8(2).signed(5).signed(Long.MIN_VALUE).toByteArray();
-        assertThatThrownBy(() -> node.clocks.received(N2, impossible)).isInstanceOf(MalformedMessage.class);
+        assertThatThrownBy(() -> node.clocks.onMessage(N2, impossible)).isInstanceOf(MalformedMessage.class);
     }
 }

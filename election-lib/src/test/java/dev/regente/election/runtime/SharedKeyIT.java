@@ -54,8 +54,11 @@ class SharedKeyIT {
 
     private static void assertRefused(ToyNode node, int peer, String reason) throws Exception {
         await(
-                () -> node.node.links().getOrDefault(NodeId.of(peer), "").contains(reason),
-                () -> "n" + node.self + " says " + node.node.links());
+                () -> node.node
+                        .describeLinks()
+                        .getOrDefault(NodeId.of(peer), "")
+                        .contains(reason),
+                () -> "n" + node.self + " says " + node.node.describeLinks());
         assertThat(node.seen).doesNotContain("up n" + peer);
     }
 
@@ -148,12 +151,12 @@ class SharedKeyIT {
                 SocketChannel channel = SocketChannel.open(new InetSocketAddress(
                         InetAddress.getLoopbackAddress(),
                         addresses.get(NodeId.of(1)).port()))) {
-            KeyHandshake handshake =
-                    KeyHandshake.dialler("toys", NodeId.of(2), NodeId.of(1), keys, new byte[KeyHandshake.NONCE_BYTES]);
-            sendFrame(channel, Frames.CONTROL, handshake.open());
+            KeyHandshake handshake = KeyHandshake.forDialler(
+                    "toys", NodeId.of(2), NodeId.of(1), keys, new byte[KeyHandshake.NONCE_BYTES]);
+            sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
             sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
             FrameAuthenticator authenticator = handshake.outgoing();
-            sendFrame(channel, Frames.CONTROL, authenticator.sign(Frames.CONTROL, Control.hello(hello(2))));
+            sendFrame(channel, Frames.CONTROL, authenticator.sign(Frames.CONTROL, Control.encodeHello(hello(2))));
             n1.awaitEvent("up n2");
             sendFrame(channel, 1, authenticator.sign(1, "true".getBytes(StandardCharsets.UTF_8)));
             n1.awaitEvent("received true from n2");
@@ -179,15 +182,15 @@ class SharedKeyIT {
             try (SocketChannel channel = SocketChannel.open(new InetSocketAddress(
                     InetAddress.getLoopbackAddress(),
                     addresses.get(NodeId.of(1)).port()))) {
-                KeyHandshake handshake = KeyHandshake.dialler(
+                KeyHandshake handshake = KeyHandshake.forDialler(
                         "toys", NodeId.of(3), NodeId.of(1), old, new byte[KeyHandshake.NONCE_BYTES]);
                 Path fresh = directory.resolve("fresh");
                 new SharedKeyFile(fresh).create();
                 Files.writeString(file, Files.readString(fresh));
                 n1.awaitEvent("down n2");
-                sendFrame(channel, Frames.CONTROL, handshake.open());
+                sendFrame(channel, Frames.CONTROL, handshake.createOpenMessage());
                 sendFrame(channel, Frames.CONTROL, handshake.handle(receiveFrame(channel)));
-                byte[] hello = handshake.outgoing().sign(Frames.CONTROL, Control.hello(hello(3)));
+                byte[] hello = handshake.outgoing().sign(Frames.CONTROL, Control.encodeHello(hello(3)));
                 assertThat(isAnswered(channel, hello)).isFalse();
             }
         }

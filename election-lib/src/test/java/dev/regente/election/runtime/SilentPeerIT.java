@@ -69,7 +69,7 @@ class SilentPeerIT {
                 "hello",
                 List.of("other", "toy"));
         Frames.Queue first = new Frames.Queue(1 << 20);
-        assertThat(first.add(Frames.CONTROL, Control.hello(hello))).isTrue();
+        assertThat(first.add(Frames.CONTROL, Control.encodeHello(hello))).isTrue();
         assertThat(first.drainTo(channel)).isTrue();
         return channel;
     }
@@ -114,19 +114,21 @@ class SilentPeerIT {
         replies = Map.of("up n2", large, "received more from n2", "behind the window");
         connectPeer(LONG_TIMEOUT);
         assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo(large);
-        assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
 
         sendFrame(2, "more".getBytes(StandardCharsets.UTF_8));
         n1.awaitEvent("received more from n2");
-        sendFrame(Frames.CONTROL, Control.ofKind(Control.PROBE));
-        assertThat(receiveBesideProbes()).as("overtakes the toy").isEqualTo(Control.ofKind(Control.PROBE_ANSWER));
-        sendFrame(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER));
+        sendFrame(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE));
+        assertThat(receiveBesideProbes())
+                .as("overtakes the toy")
+                .isEqualTo(Control.encodeKindOnly(Control.PROBE_ANSWER));
+        sendFrame(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER));
         assertThat(new String(receiveBesideProbes(), StandardCharsets.UTF_8)).isEqualTo("behind the window");
     }
 
     private byte[] receiveBesideProbes() throws Exception {
         byte[] payload = receiveFrame();
-        while (Arrays.equals(payload, Control.ofKind(Control.PROBE))) {
+        while (Arrays.equals(payload, Control.encodeKindOnly(Control.PROBE))) {
             payload = receiveFrame();
         }
         return payload;
@@ -137,7 +139,7 @@ class SilentPeerIT {
         replies = Map.of("up n2", "are you there");
         connectPeer(SHORT_TIMEOUT);
         assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo("are you there");
-        assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
         n1.awaitEvent("down n2");
     }
 
@@ -146,12 +148,12 @@ class SilentPeerIT {
         replies = Map.of("up n2", "one", "received next from n2", "two");
         connectPeer(LONG_TIMEOUT);
         receiveFrame();
-        assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
-        assertThat(out.add(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER)))
+        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
+        assertThat(out.add(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER)))
                 .isTrue();
         sendFrame(2, "next".getBytes(StandardCharsets.UTF_8));
         receiveFrame();
-        assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
+        assertThat(receiveFrame()).isEqualTo(Control.encodeKindOnly(Control.PROBE));
         assertThat(n1.seen).doesNotContain("down n2");
     }
 
@@ -171,7 +173,7 @@ class SilentPeerIT {
     @Test
     void unknownControlFrameEndsConnection() throws Exception {
         connectPeer(LONG_TIMEOUT);
-        sendFrame(Frames.CONTROL, Control.ofKind(99));
+        sendFrame(Frames.CONTROL, Control.encodeKindOnly(99));
         n1.awaitEvent("down n2");
         // n1 may have asked for the time, and probed, before it closed the connection
         assertThat(peer.socket().getInputStream().readNBytes(1_000)).hasSizeLessThan(1_000);

@@ -16,7 +16,7 @@ class SlownessTest {
     private static Optional<String> describe(SafetyLevel safety, long timeout, long lease, long roundTrip, long write) {
         ElectionSettings settings =
                 ElectionSettings.of(NodeId.of(1), Roster.of(3), safety).withTimes(100 * MS, timeout * MS, lease * MS);
-        return TimingCheck.describe(settings, roundTrip * MS, write * MS);
+        return TimingCheck.describeProblem(settings, roundTrip * MS, write * MS);
     }
 
     @ParameterizedTest

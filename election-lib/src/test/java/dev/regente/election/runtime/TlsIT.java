@@ -57,8 +57,11 @@ class TlsIT {
 
     private static void assertRefused(ToyNode node, int peer, String reason) throws Exception {
         await(
-                () -> node.node.links().getOrDefault(NodeId.of(peer), "").contains(reason),
-                () -> "n" + node.self + " says " + node.node.links());
+                () -> node.node
+                        .describeLinks()
+                        .getOrDefault(NodeId.of(peer), "")
+                        .contains(reason),
+                () -> "n" + node.self + " says " + node.node.describeLinks());
         assertThat(node.seen).doesNotContain("up n" + peer);
     }
 

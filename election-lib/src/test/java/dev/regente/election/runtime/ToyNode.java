@@ -122,7 +122,7 @@ final class ToyNode implements AutoCloseable {
         }
 
         @Override
-        public void suspend() {
+        public void endLeadershipNow() {
             called("suspend");
         }
 

@@ -52,7 +52,8 @@ final class JobCluster {
     JobCluster deploy(int node, Schedule schedule) {
         jobs.put(
                 node,
-                new ScheduledJob("job", schedule, slots, SlotWork.plain((slot, with) -> work(node, slot)), clock()));
+                new ScheduledJob(
+                        "job", schedule, slots, SlotWork.createPlain((slot, with) -> work(node, slot)), clock()));
         return this;
     }
 

@@ -347,7 +347,11 @@ class ScheduledJobTest {
         List<Instant> ran = new ArrayList<>();
         Schedule schedule = Schedule.every(Duration.ofSeconds(10));
         ScheduledJob job = new ScheduledJob(
-                        name, schedule, nodes.store, SlotWork.plain((slot, token) -> ran.add(slot)), nodes.clock())
+                        name,
+                        schedule,
+                        nodes.store,
+                        SlotWork.createPlain((slot, token) -> ran.add(slot)),
+                        nodes.clock())
                 .renamedFrom(formerName);
         for (int second : seconds) {
             nodes.at(second);

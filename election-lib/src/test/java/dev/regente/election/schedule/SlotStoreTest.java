@@ -49,7 +49,7 @@ public class SlotStoreTest {
         assertThat(store.read("report")).contains(second);
         assertThat(winners(store, second)).isEqualTo(1);
         if (store instanceof JdbcSlots database) {
-            assertThat(database.namesWithToken(7)).containsExactly("Report ação '; --");
+            assertThat(database.findNamesWithToken(7)).containsExactly("Report ação '; --");
         }
     }
 

@@ -66,8 +66,9 @@ class CertificateExpiryTest {
     })
     void warningBeginsTwoWeeksBeforeTheEnd(Duration left, String words) {
         Instant end = Instant.parse("2030-01-01T00:00:00Z");
-        String warning =
-                new CertificateExpiry(end, "it").warning(end.minus(left)).orElse(null);
+        String warning = new CertificateExpiry(end, "it")
+                .formatWarningIfDue(end.minus(left))
+                .orElse(null);
         if (words == null) {
             assertThat(warning).isNull();
         } else {

@@ -48,7 +48,7 @@ class HandshakeFuzzTest {
             KeyHandshake handshake =
                     random.nextBoolean() ? KeyHandshakeTest.acceptor(KEYS) : KeyHandshakeTest.dialler(KEYS);
             if (random.nextBoolean()) {
-                handshake.open();
+                handshake.createOpenMessage();
             }
             for (int parts = 1 + random.nextInt(3); parts > 0; parts--) {
                 byte[] noise = new byte[random.nextInt(120)];
@@ -68,7 +68,7 @@ class HandshakeFuzzTest {
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);
             KeyHandshake acceptor = KeyHandshakeTest.acceptor(KEYS);
-            byte[] open = dialler.open();
+            byte[] open = dialler.createOpenMessage();
             byte[] changed = change(open, random);
             byte[] accept = feed(acceptor, changed);
             byte[] proof = accept == null ? null : feed(dialler, accept);
@@ -83,7 +83,7 @@ class HandshakeFuzzTest {
         Random random = new Random(3);
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);
-            byte[] accept = feed(KeyHandshakeTest.acceptor(KEYS), dialler.open());
+            byte[] accept = feed(KeyHandshakeTest.acceptor(KEYS), dialler.createOpenMessage());
             byte[] changed = change(accept, random);
             if (feed(dialler, changed) != null && !Arrays.equals(accept, changed)) {
                 fail("input " + i);
@@ -98,7 +98,7 @@ class HandshakeFuzzTest {
         for (int i = 0; i < INPUTS; i++) {
             KeyHandshake dialler = KeyHandshakeTest.dialler(KEYS);
             KeyHandshake acceptor = KeyHandshakeTest.acceptor(KEYS);
-            byte[] proof = feed(dialler, feed(acceptor, dialler.open()));
+            byte[] proof = feed(dialler, feed(acceptor, dialler.createOpenMessage()));
             byte[] changed = random.nextInt(8) == 0 ? before : change(proof, random);
             if (feed(acceptor, changed) != null && !Arrays.equals(proof, changed)) {
                 fail("input " + i);

@@ -20,24 +20,24 @@ class KeyHandshakeTest {
 
     static SharedKeys keys(String... ids) {
         return new SharedKeys(Arrays.stream(ids)
-                .map(id -> new SharedKeys.Key(id, Hkdf.hmac(new byte[1], id.getBytes(StandardCharsets.UTF_8))))
+                .map(id -> new SharedKeys.Key(id, Hkdf.computeHmac(new byte[1], id.getBytes(StandardCharsets.UTF_8))))
                 .toList());
     }
 
     static byte[] nonce() {
-        return Hkdf.hmac(new byte[] {2}, new byte[] {(byte) nonces++, (byte) (nonces >> 8)});
+        return Hkdf.computeHmac(new byte[] {2}, new byte[] {(byte) nonces++, (byte) (nonces >> 8)});
     }
 
     static KeyHandshake dialler(SharedKeys keys) {
-        return KeyHandshake.dialler("toys", N2, N1, keys, nonce());
+        return KeyHandshake.forDialler("toys", N2, N1, keys, nonce());
     }
 
     static KeyHandshake acceptor(SharedKeys keys) {
-        return KeyHandshake.acceptor("toys", N1, keys, nonce());
+        return KeyHandshake.forAcceptor("toys", N1, keys, nonce());
     }
 
     private static void complete(KeyHandshake dialler, KeyHandshake acceptor) throws Exception {
-        byte[] proof = dialler.handle(acceptor.handle(dialler.open()));
+        byte[] proof = dialler.handle(acceptor.handle(dialler.createOpenMessage()));
         assertThat(acceptor.isDone()).isFalse();
         assertThat(acceptor.handle(proof)).isNull();
         assertThat(dialler.isDone()).isTrue();
@@ -97,7 +97,7 @@ class KeyHandshakeTest {
     void diallerRejectsOtherSecretWithSameName() throws Exception {
         KeyHandshake dialler = dialler(keys("a"));
         SharedKeys other = new SharedKeys(List.of(new SharedKeys.Key("a", new byte[32])));
-        byte[] accept = acceptor(other).handle(dialler.open());
+        byte[] accept = acceptor(other).handle(dialler.createOpenMessage());
         assertThatThrownBy(() -> dialler.handle(accept))
                 .isInstanceOf(HandshakeRefused.class)
                 .hasMessageContaining("its key a differs from the key a of n2");
@@ -107,7 +107,7 @@ class KeyHandshakeTest {
     @Test
     void diallerWithoutKeyIsRejected() throws Exception {
         KeyHandshake acceptor = acceptor(keys("a"));
-        byte[] accept = acceptor.handle(dialler(keys("a")).open());
+        byte[] accept = acceptor.handle(dialler(keys("a")).createOpenMessage());
         byte[] proof = new byte[33];
         proof[0] = 7;
         assertThat(accept).hasSizeGreaterThan(33);
@@ -119,24 +119,24 @@ class KeyHandshakeTest {
     void recordedHandshakeIsRejectedOnNewConnection() throws Exception {
         KeyHandshake dialler = dialler(keys("a"));
         KeyHandshake acceptor = acceptor(keys("a"));
-        byte[] open = dialler.open();
+        byte[] open = dialler.createOpenMessage();
         byte[] accept = acceptor.handle(open);
         byte[] proof = dialler.handle(accept);
         KeyHandshake again = acceptor(keys("a"));
         again.handle(open);
         assertThatThrownBy(() -> again.handle(proof)).isInstanceOf(HandshakeRefused.class);
         KeyHandshake next = dialler(keys("a"));
-        next.open();
+        next.createOpenMessage();
         assertThatThrownBy(() -> next.handle(accept)).isInstanceOf(HandshakeRefused.class);
     }
 
     @Test
     void changedOpeningFailsHandshake() throws Exception {
-        byte[] sample = dialler(keys("a", "b")).open();
+        byte[] sample = dialler(keys("a", "b")).createOpenMessage();
         for (int bit = 0; bit < sample.length * 8; bit++) {
             KeyHandshake dialler = dialler(keys("a", "b"));
             KeyHandshake acceptor = acceptor(keys("a", "b"));
-            byte[] open = dialler.open();
+            byte[] open = dialler.createOpenMessage();
             open[bit / 8] ^= (byte) (1 << bit % 8);
             assertThatThrownBy(() -> acceptor.handle(dialler.handle(acceptor.handle(open))))
                     .as("bit %d", bit)
@@ -156,7 +156,7 @@ class KeyHandshakeTest {
         complete(dialler(keys("new", "old")), both);
         assertThat(both.key().id()).isEqualTo("new");
         assertThatThrownBy(
-                        () -> acceptor(keys("old")).handle(dialler(keys("new")).open()))
+                        () -> acceptor(keys("old")).handle(dialler(keys("new")).createOpenMessage()))
                 .isInstanceOf(HandshakeRefused.class)
                 .hasMessageContaining("none of its keys [new] is among the keys [old] of n1");
     }
@@ -164,33 +164,33 @@ class KeyHandshakeTest {
     @Test
     void otherClusterOrNodeIsRejected() {
         SharedKeys keys = keys("a");
-        assertThatThrownBy(() -> KeyHandshake.acceptor("others", N1, keys, nonce())
-                        .handle(dialler(keys).open()))
+        assertThatThrownBy(() -> KeyHandshake.forAcceptor("others", N1, keys, nonce())
+                        .handle(dialler(keys).createOpenMessage()))
                 .hasMessageContaining("the other side belongs to the cluster 'toys', but n1 belongs to 'others'");
-        assertThatThrownBy(() -> KeyHandshake.acceptor("toys", N3, keys, nonce())
-                        .handle(dialler(keys).open()))
+        assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N3, keys, nonce())
+                        .handle(dialler(keys).createOpenMessage()))
                 .hasMessageContaining("tried to connect to n1, but reached n3");
-        assertThatThrownBy(() -> KeyHandshake.acceptor("toys", N2, keys, nonce())
-                        .handle(KeyHandshake.dialler("toys", N2, N2, keys, nonce())
-                                .open()))
+        assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N2, keys, nonce())
+                        .handle(KeyHandshake.forDialler("toys", N2, N2, keys, nonce())
+                                .createOpenMessage()))
                 .hasMessageContaining("both nodes have the id");
     }
 
     @Test
     void messageOutOfOrderIsRejected() throws Exception {
         SharedKeys keys = keys("a");
-        byte[] open = dialler(keys).open();
+        byte[] open = dialler(keys).createOpenMessage();
         KeyHandshake acceptor = acceptor(keys);
         acceptor.handle(open);
         assertThatThrownBy(() -> acceptor.handle(open)).isInstanceOf(MalformedMessage.class);
         // a failed handshake stays failed
         assertThatThrownBy(() -> acceptor.handle(open)).isInstanceOf(MalformedMessage.class);
         KeyHandshake dialler = dialler(keys);
-        dialler.open();
+        dialler.createOpenMessage();
         assertThatThrownBy(() -> dialler.handle(open)).isInstanceOf(MalformedMessage.class);
         KeyHandshake fresh = acceptor(keys);
         assertThatThrownBy(() -> fresh.handle(new byte[0])).isInstanceOf(MalformedMessage.class);
-        assertThatThrownBy(() -> KeyHandshake.acceptor("toys", N1, keys, new byte[31]))
+        assertThatThrownBy(() -> KeyHandshake.forAcceptor("toys", N1, keys, new byte[31]))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 

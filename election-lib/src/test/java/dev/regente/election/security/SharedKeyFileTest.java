@@ -136,8 +136,9 @@ class SharedKeyFileTest {
 
     @Test
     void adviceKeepsFileReadableForItsUser() {
-        assertThat(SecretFile.advice(file.file(), "app", "app")).startsWith("allow only its owner, with chmod 600 ");
-        assertThat(SecretFile.advice(file.file(), "root", "app"))
+        assertThat(SecretFile.formatAdvice(file.file(), "app", "app"))
+                .startsWith("allow only its owner, with chmod 600 ");
+        assertThat(SecretFile.formatAdvice(file.file(), "root", "app"))
                 .startsWith("it belongs to root; give it to the user who runs this, with chown, and then chmod 600 ");
     }
 

@@ -59,10 +59,11 @@ class TlsFilesTest {
                             algorithm + " PRIVATE KEY",
                             withoutEnvelope(keys.getPrivate().getEncoded()))
                     .getBytes(StandardCharsets.US_ASCII);
-            assertThat(Pem.privateKey(pem, keys.getPublic(), "old.key")).isEqualTo(keys.getPrivate());
+            assertThat(Pem.parsePrivateKey(pem, keys.getPublic(), "old.key")).isEqualTo(keys.getPrivate());
         }
         byte[] damaged = Authority.pem("EC PRIVATE KEY", new byte[40]).getBytes(StandardCharsets.US_ASCII);
-        assertThatThrownBy(() -> Pem.privateKey(damaged, Authority.newKeys().getPublic(), "old.key"))
+        assertThatThrownBy(
+                        () -> Pem.parsePrivateKey(damaged, Authority.newKeys().getPublic(), "old.key"))
                 .hasMessage("old.key holds no private key for the certificate's algorithm, EC");
     }
 
@@ -82,9 +83,10 @@ class TlsFilesTest {
         byte[] der = authority.certificate().getEncoded();
         String mixed = "a comment\n" + Authority.pem("PRIVATE KEY", new byte[40]) + Authority.pem("CERTIFICATE", der);
         for (byte[] file : List.of(der, mixed.getBytes(StandardCharsets.US_ASCII))) {
-            assertThat(Pem.certificates(file, "ca")).containsExactly(authority.certificate());
+            assertThat(Pem.parseCertificates(file, "ca")).containsExactly(authority.certificate());
         }
-        assertThatThrownBy(() -> Pem.certificates(new byte[0], "ca")).hasMessageContaining("ca holds no certificate");
+        assertThatThrownBy(() -> Pem.parseCertificates(new byte[0], "ca"))
+                .hasMessageContaining("ca holds no certificate");
     }
 
     @Test
@@ -163,12 +165,12 @@ class TlsFilesTest {
         assertThat(NodeName.of("orders", N1)).isEqualTo("regente://orders/1");
         assertThat(NodeName.of("a b/ç", NodeId.of(12))).isEqualTo("regente://a%20b%2F%C3%A7/12");
         KeyPair keys = Authority.newKeys();
-        assertThat(NodeName.nodesIn(authority.issue(NodeName.of("a b/ç", N1), keys, DAY), "a b/ç"))
+        assertThat(NodeName.findNodesIn(authority.issue(NodeName.of("a b/ç", N1), keys, DAY), "a b/ç"))
                 .containsExactly(N1);
         for (String other : new String[] {
             "regente://toys/0", "regente://toys/01", "regente://toys/1/2", "regente://toy/1", "http://toys/1"
         }) {
-            assertThat(NodeName.nodesIn(authority.issue(other, keys, DAY), "toys"))
+            assertThat(NodeName.findNodesIn(authority.issue(other, keys, DAY), "toys"))
                     .as(other)
                     .isEmpty();
         }

@@ -25,7 +25,7 @@ class DataDirectoryIT {
     static final class Other {
         public static void main(String[] args) {
             try (DataDirectory data = open(Path.of(args[0]));
-                    RecordStore store = data.records("election")) {
+                    RecordStore store = data.openRecordStore("election")) {
                 assertThat(store).isNotNull();
                 System.out.println("let in to node " + data.identity());
             } catch (StorageException e) {
@@ -57,7 +57,7 @@ class DataDirectoryIT {
     @Test
     void rejectedOpenInSameProcessDoesNotReleaseLock() throws Exception {
         try (DataDirectory first = open(directory);
-                RecordStore store = first.records("election");
+                RecordStore store = first.openRecordStore("election");
                 SecondLoader application = new SecondLoader()) {
             assertThatThrownBy(() -> open(directory)).isInstanceOf(StorageException.class);
             assertThatThrownBy(() -> openFrom(application))

@@ -28,8 +28,8 @@ class DataDirectoryTest {
 
     private void useOnce() throws StorageException {
         try (DataDirectory directory = open();
-                RecordStore store = directory.records("election");
-                Journal log = directory.journal("log", value -> false)) {
+                RecordStore store = directory.openRecordStore("election");
+                Journal log = directory.openJournal("log", value -> false)) {
             store.append(List.of(Value.of(1)));
             log.append(List.of(Value.of(2)));
         }
@@ -63,8 +63,8 @@ class DataDirectoryTest {
     void storesAreRestored() throws StorageException {
         useOnce();
         try (DataDirectory directory = open();
-                RecordStore store = directory.records("election");
-                Journal log = directory.journal("log", value -> false)) {
+                RecordStore store = directory.openRecordStore("election");
+                Journal log = directory.openJournal("log", value -> false)) {
             assertThat(store.takeRestored()).containsExactly(Value.of(1));
             assertThat(log.takeRestored()).containsExactly(Value.of(2));
         }
@@ -87,7 +87,7 @@ class DataDirectoryTest {
         useOnce();
         Path link = Files.createSymbolicLink(parent.resolve("link"), path());
         try (DataDirectory directory = DataDirectory.open(link, "orders", NodeId.of(1));
-                RecordStore store = directory.records("election")) {
+                RecordStore store = directory.openRecordStore("election")) {
             assertThat(store.takeRestored()).containsExactly(Value.of(1));
             assertThatThrownBy(this::open).hasMessageContaining("is in use by another election of this process");
         }
@@ -110,7 +110,7 @@ class DataDirectoryTest {
         useOnce();
         Files.delete(path().resolve("election.record"));
         try (DataDirectory directory = open()) {
-            assertThatThrownBy(() -> directory.records("election"))
+            assertThatThrownBy(() -> directory.openRecordStore("election"))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("is missing although this node has used it");
         }
@@ -146,7 +146,7 @@ class DataDirectoryTest {
         open().close();
         Files.write(path().resolve("election.record"), new byte[100]);
         try (DataDirectory directory = open();
-                RecordStore store = directory.records("election")) {
+                RecordStore store = directory.openRecordStore("election")) {
             assertThat(store.takeRestored()).isEmpty();
         }
     }
@@ -155,10 +155,10 @@ class DataDirectoryTest {
     void storeCannotBeOpenedAsOtherKind() throws StorageException {
         useOnce();
         try (DataDirectory directory = open()) {
-            assertThatThrownBy(() -> directory.journal("election", value -> false))
+            assertThatThrownBy(() -> directory.openJournal("election", value -> false))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("is a record, not a journal");
-            assertThatThrownBy(() -> directory.journal("../evil", value -> false))
+            assertThatThrownBy(() -> directory.openJournal("../evil", value -> false))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }

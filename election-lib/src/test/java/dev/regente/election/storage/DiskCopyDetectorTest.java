@@ -37,11 +37,12 @@ class DiskCopyDetectorTest {
     /** Opens the directory as a node does, and returns the copy that its stores report. */
     private long start(String name) throws StorageException {
         try (DataDirectory directory = DataDirectory.open(parent.resolve(name), "orders", NodeId.of(1));
-                RecordStore store = directory.records("election");
-                Journal log = directory.journal("log", value -> false);
-                RecordTable table = directory.table("table")) {
+                RecordStore store = directory.openRecordStore("election");
+                Journal log = directory.openJournal("log", value -> false);
+                RecordTable table = directory.openTable("table")) {
             store.append(List.of(Value.of(1)));
-            assertThat(List.of(log.copy(), table.copy(), table.row("a").copy())).containsOnly(store.copy());
+            assertThat(List.of(log.copy(), table.copy(), table.openRow("a").copy()))
+                    .containsOnly(store.copy());
             return store.copy();
         }
     }
@@ -79,7 +80,7 @@ class DiskCopyDetectorTest {
     }
 
     private Path marksOf(String name) throws IOException {
-        List<Path> files = DiskCopyDetector.find(parent.resolve(name));
+        List<Path> files = DiskCopyDetector.findMarkerFiles(parent.resolve(name));
         assertThat(files).hasSize(1);
         return files.get(0);
     }

@@ -23,7 +23,7 @@ class JournalFuzz {
         ByteBuffer first = JournalBatch.encode(1, List.of(record));
         ByteBuffer second = JournalBatch.encode(2, List.of(record, record));
         return ByteBuffer.allocate(JournalBatch.SECTOR + first.remaining() + second.remaining())
-                .put(JournalBatch.fileHeader())
+                .put(JournalBatch.createFileHeader())
                 .put(first)
                 .put(second)
                 .array();

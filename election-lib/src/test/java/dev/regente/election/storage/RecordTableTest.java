@@ -55,7 +55,7 @@ class RecordTableTest {
         try (RecordTable table = open()) {
             for (Value row : table.takeRestored()) {
                 String name = ((Value.Rec) row).text("name");
-                found.put(name, table.row(name).takeRestored());
+                found.put(name, table.openRow(name).takeRestored());
             }
         }
         return found;
@@ -65,7 +65,7 @@ class RecordTableTest {
     void newTableHasNoRows() throws StorageException {
         assertThat(readBack()).isEmpty();
         try (RecordTable table = open()) {
-            assertThat(table.row("duty-1").takeRestored()).isEmpty();
+            assertThat(table.openRow("duty-1").takeRestored()).isEmpty();
         }
     }
 
@@ -73,8 +73,8 @@ class RecordTableTest {
     void lastRecordOfEachRowIsRestored() throws StorageException {
         try (RecordTable table = open()) {
             table.append(List.of(entry("a", 1), entry("b", 2), entry("a", 3)));
-            table.row("c").append(List.of(record(4), record(5)));
-            assertThat(table.row("a").takeRestored())
+            table.openRow("c").append(List.of(record(4), record(5)));
+            assertThat(table.openRow("a").takeRestored())
                     .as("opened again in the same process")
                     .containsExactly(record(3));
         }
@@ -184,9 +184,9 @@ class RecordTableTest {
     @Test
     void tooLongNamesAndRecordsAreRejected() throws StorageException {
         try (RecordTable table = open()) {
-            assertThatThrownBy(() -> table.row("")).isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> table.row("x".repeat(65))).isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> table.row("a").append(List.of(Value.of(new byte[5000]))))
+            assertThatThrownBy(() -> table.openRow("")).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> table.openRow("x".repeat(65))).isInstanceOf(IllegalArgumentException.class);
+            assertThatThrownBy(() -> table.openRow("a").append(List.of(Value.of(new byte[5000]))))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("the limit is 4076");
         }
@@ -196,13 +196,13 @@ class RecordTableTest {
     @Test
     void missingTableIsRejected() throws Exception {
         try (DataDirectory data = DataDirectory.open(directory.resolve("n1"), "duties", NodeId.of(1))) {
-            try (RecordTable table = data.table("elections")) {
+            try (RecordTable table = data.openTable("elections")) {
                 table.append(List.of(entry("a", 1)));
             }
         }
         Files.delete(directory.resolve("n1").resolve("elections.journal"));
         try (DataDirectory data = DataDirectory.open(directory.resolve("n1"), "duties", NodeId.of(1))) {
-            assertThatThrownBy(() -> data.table("elections"))
+            assertThatThrownBy(() -> data.openTable("elections"))
                     .isInstanceOf(StorageException.class)
                     .hasMessageContaining("is missing although this node has used it");
         }

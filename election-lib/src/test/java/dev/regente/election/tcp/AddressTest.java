@@ -57,7 +57,7 @@ class AddressTest {
         for (long full : new long[] {20, 40, 80, 160, 250, 250}) {
             assertThat(peer.nextBackOff(random) / milli).isBetween(full - full / 4, full);
         }
-        peer.connected(null);
+        peer.onConnected(null);
         assertThat(peer.nextBackOff(random) / milli).isBetween(15L, 20L);
     }
 }

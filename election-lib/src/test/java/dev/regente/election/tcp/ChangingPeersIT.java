@@ -75,12 +75,12 @@ class ChangingPeersIT {
         }
 
         @Override
-        public void linkUp(NodeId peer, String profile) {
+        public void onLinkUp(NodeId peer, String profile) {
             seen.add("+" + peer);
         }
 
         @Override
-        public void linkDown(NodeId peer) {
+        public void onLinkDown(NodeId peer) {
             seen.add("-" + peer);
         }
 
@@ -134,12 +134,12 @@ class ChangingPeersIT {
 
         // an old list ends no connection
         two.list(two);
-        two.run(() -> assertThat(two.mesh.describe().values()).containsOnly("connected"));
+        two.run(() -> assertThat(two.mesh.describeLinks().values()).containsOnly("connected"));
 
         three.close();
         await(() -> one.seen.contains("-n3") && two.seen.contains("-n3"));
         two.list(one, two);
-        two.run(() -> assertThat(two.mesh.describe()).containsOnlyKeys(one.id));
+        two.run(() -> assertThat(two.mesh.describeLinks()).containsOnlyKeys(one.id));
 
         // another process takes the free number, at another address
         Node next = new Node(3, key);
@@ -159,7 +159,7 @@ class ChangingPeersIT {
             await(() -> node.seen.size() >= 3);
         }
         for (Node node : all) {
-            node.run(() -> assertThat(node.mesh.describe().values()).containsOnly("connected"));
+            node.run(() -> assertThat(node.mesh.describeLinks().values()).containsOnly("connected"));
         }
     }
 
@@ -171,7 +171,7 @@ class ChangingPeersIT {
         other.create();
         Node stranger = new Node(3, other);
         stranger.list(two, stranger);
-        await(() -> stranger.mesh.describe().toString().contains("refused"));
+        await(() -> stranger.mesh.describeLinks().toString().contains("refused"));
         assertThat(two.seen).isEmpty();
 
         Node open = new Node(4, null);

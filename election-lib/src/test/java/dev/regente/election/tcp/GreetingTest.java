@@ -32,7 +32,7 @@ class GreetingTest {
                 Optional.empty(),
                 MeshConfig.Times.DEFAULT);
         return new Greeting(config)
-                .refusal(
+                .findRefusalReason(
                         new Hello(Frames.PROTOCOL_VERSION, "orders", PEER, SELF, 5, 6, theirs, "", List.of()),
                         null,
                         false);

@@ -23,10 +23,10 @@ import org.junit.jupiter.api.Test;
 class MeshIsolationIT {
     private static final class IgnoringListener implements Mesh.Listener {
         @Override
-        public void linkUp(NodeId peer, String profile) {}
+        public void onLinkUp(NodeId peer, String profile) {}
 
         @Override
-        public void linkDown(NodeId peer) {}
+        public void onLinkDown(NodeId peer) {}
     }
 
     private ServerSocket target;

@@ -82,10 +82,10 @@ class NameLookupIT {
                 MeshConfig.Times.DEFAULT);
         Mesh.Listener listener = new Mesh.Listener() {
             @Override
-            public void linkUp(NodeId peer, String profile) {}
+            public void onLinkUp(NodeId peer, String profile) {}
 
             @Override
-            public void linkDown(NodeId peer) {}
+            public void onLinkDown(NodeId peer) {}
         };
         mesh = new Mesh(
                 loop,
@@ -144,7 +144,7 @@ class NameLookupIT {
             Security.setProperty("networkaddress.cache.negative.ttl", "-1");
             System.out.print(isFound("peer.test"));
             // unlike DNS, this file is compared exactly
-            String respelled = PeerAddress.respell("peer.test", 1);
+            String respelled = PeerAddress.varyLetterCase("peer.test", 1);
             Files.writeString(
                     Path.of(System.getProperty("jdk.net.hosts.file")), "127.0.0.1 peer.test " + respelled + "\n");
             System.out.print(" " + isFound("peer.test") + " " + isFound(respelled));

@@ -46,7 +46,7 @@ class PacedQueueTest {
     private long longestWaitNanos;
 
     PacedQueueTest() {
-        queue.splitOn(PARTS);
+        queue.enableSplitting(PARTS);
     }
 
     /** Moves the frames of the queue onto the link. */
@@ -67,7 +67,7 @@ class PacedQueueTest {
         carriedBytes += bytes;
         freeAtNanos = Math.max(freeAtNanos, now) + (long) (bytes * 8_000 / megabits);
         if (channel == PARTS) {
-            parts.join(payload).ifPresent(received::add);
+            parts.addPart(payload).ifPresent(received::add);
         } else if (channel == DATA) {
             received.add(payload);
         } else if (answersProbes) {
@@ -94,7 +94,7 @@ class PacedQueueTest {
     private void awaitAnswer() throws IOException, MalformedMessage {
         transmit();
         now = Math.max(now, answers.remove());
-        queue.probeAnswered();
+        queue.onProbeAnswered();
     }
 
     @ParameterizedTest
@@ -130,7 +130,7 @@ class PacedQueueTest {
     @ParameterizedTest
     @CsvSource({"true", "false"})
     void messagesOfAnySizeArriveWholeAndInOrder(boolean peerJoinsParts) throws Exception {
-        queue.splitOn(peerJoinsParts ? PARTS : 0);
+        queue.enableSplitting(peerJoinsParts ? PARTS : 0);
         SplittableRandom random = new SplittableRandom(1);
         List<byte[]> sent = new ArrayList<>();
         for (int size : List.of(0, 1, Parts.BYTES, Parts.BYTES + 1, 3 * Parts.BYTES, Frames.MAX_FRAME - 1, 7)) {

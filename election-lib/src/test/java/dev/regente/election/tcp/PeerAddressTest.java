@@ -24,19 +24,20 @@ class PeerAddressTest {
 
     @Test
     void addressThatWorkedOutlastsAnOldAnswerOfTheCacheAndAnOutage() throws Exception {
-        address.finish(next(), List.of(machine(2).getAddress()));
+        address.finishLookup(next(), List.of(machine(2).getAddress()));
         address.recordSuccess(machine(2));
-        address.finish(next(), List.of(machine(1).getAddress()));
+        address.finishLookup(next(), List.of(machine(1).getAddress()));
         assertThat(address.targets()).containsExactly(machine(1));
-        assertThat(address.finish(next(), List.of())).isTrue();
+        assertThat(address.finishLookup(next(), List.of())).isTrue();
         assertThat(address.targets()).containsExactly(machine(1), machine(2));
     }
 
     @Test
     void lateAnswerDoesNotReplaceANewerOne() throws Exception {
         PeerAddress.Lookup slow = next();
-        assertThat(address.finish(next(), List.of(machine(2).getAddress()))).isTrue();
-        assertThat(address.finish(slow, List.of(machine(1).getAddress()))).isFalse();
+        assertThat(address.finishLookup(next(), List.of(machine(2).getAddress())))
+                .isTrue();
+        assertThat(address.finishLookup(slow, List.of(machine(1).getAddress()))).isFalse();
         assertThat(address.targets()).containsExactly(machine(2));
     }
 
@@ -52,11 +53,11 @@ class PeerAddressTest {
 
     @Test
     void spellingsDifferForLongerThanAJvmRemembersThem() {
-        assertThat(LongStream.range(0, 60).mapToObj(round -> PeerAddress.respell("Sales-1.internal", round)))
+        assertThat(LongStream.range(0, 60).mapToObj(round -> PeerAddress.varyLetterCase("Sales-1.internal", round)))
                 .doesNotHaveDuplicates()
                 .doesNotContain("Sales-1.internal")
                 .allMatch("sales-1.internal"::equalsIgnoreCase);
-        assertThat(PeerAddress.respell("n1", 7)).isEqualTo("N1");
-        assertThat(PeerAddress.respell("1-2", 7)).isEqualTo("1-2");
+        assertThat(PeerAddress.varyLetterCase("n1", 7)).isEqualTo("N1");
+        assertThat(PeerAddress.varyLetterCase("1-2", 7)).isEqualTo("1-2");
     }
 }

@@ -469,7 +469,7 @@ final class TraceCluster {
         if (token < life.largestToken) {
             print("!! node " + life.id.number() + " held token " + life.largestToken + " before " + token);
         }
-        if (settings.leased() && token < largestActive) {
+        if (settings.isLeased() && token < largestActive) {
             print("!! token " + token + " becomes active after token " + largestActive);
         }
         life.largestToken = Math.max(life.largestToken, token);
@@ -485,7 +485,7 @@ final class TraceCluster {
             }
         }
         String seen = String.join(" and ", leaders);
-        if (leaders.size() > 1 && settings.leased() && !seen.equals(leadersNow)) {
+        if (leaders.size() > 1 && settings.isLeased() && !seen.equals(leadersNow)) {
             print("!! two leaders at one instant: " + seen);
         }
         leadersNow = seen;

@@ -31,23 +31,23 @@ class BundleProperties {
         final List<String> all = new ArrayList<>();
 
         @Override
-        public void opened(int number, String name, String profile) {
+        public void onElectionOpened(int number, String name, String profile) {
             all.add(number + " opened " + name + " " + profile);
         }
 
         @Override
-        public void closed(int number) {
+        public void onElectionClosed(int number) {
             all.add(number + " closed");
         }
 
         @Override
-        public void roundBegan(RoundKind kind, long stampNanos) {}
+        public void onRoundBegin(RoundKind kind, long stampNanos) {}
 
         @Override
-        public void roundEnded() {}
+        public void onRoundEnd() {}
 
         @Override
-        public void received(int number, ElectionMessage message) {
+        public void onMessage(int number, ElectionMessage message) {
             all.add(number + " " + message.identity() + " " + message.boot() + " " + message);
         }
     }
@@ -89,11 +89,11 @@ class BundleProperties {
                 if (!open[number]) {
                     open[number] = true;
                     writer.open(number, "e" + number, "VOTER " + turn);
-                    expected.opened(number, "e" + number, "VOTER " + turn);
+                    expected.onElectionOpened(number, "e" + number, "VOTER " + turn);
                 } else if (random.nextInt(15) == 0) {
                     open[number] = false;
                     writer.close(number);
-                    expected.closed(number);
+                    expected.onElectionClosed(number);
                     continue;
                 }
                 for (int words = random.nextInt(3); words > 0; words--) {
@@ -101,16 +101,16 @@ class BundleProperties {
                     long own = random.nextInt(5) == 0 ? random.nextLong() : stamp;
                     ElectionMessage message = new ElectionMessage(42, 1, body(random, own));
                     writer.add(number, message);
-                    expected.received(number, message);
+                    expected.onMessage(number, message);
                 }
             }
             if (random.nextInt(3) > 0) {
                 writer.endRound();
             }
-            for (byte[] bundle : writer.take()) {
+            for (byte[] bundle : writer.takeBundles()) {
                 reader.read(bundle, actual);
             }
-            assertThat(writer.take()).isEmpty();
+            assertThat(writer.takeBundles()).isEmpty();
         }
         assertThat(byElection(actual.all)).isEqualTo(byElection(expected.all));
     }
@@ -129,13 +129,13 @@ class BundleProperties {
         for (int i = 0; i < elections; i++) {
             writer.open(i, "e" + i, "");
         }
-        writer.take();
+        writer.takeBundles();
         for (int round = 1; round <= 3; round++) {
             writer.beginRound(RoundKind.HEARTBEATS, round);
             for (int i = 0; i < elections; i++) {
                 writer.add(i, new ElectionMessage(42, 1, new Heartbeat(9, round, true, null)));
             }
-            List<byte[]> bundles = writer.take();
+            List<byte[]> bundles = writer.takeBundles();
             if (round > 1) {
                 assertThat(bundles).hasSize(1);
                 assertThat(bundles.get(0).length).isLessThan(16);
@@ -161,7 +161,7 @@ class BundleProperties {
             writer.add(1, new ElectionMessage(1, 1, new Heartbeat(3, stamp, true, null)));
         }
         writer.close(1);
-        byte[] bytes = writer.take().get(0);
+        byte[] bytes = writer.takeBundles().get(0);
         if (cut) {
             bytes = Arrays.copyOf(bytes, random.nextInt(bytes.length));
         } else {

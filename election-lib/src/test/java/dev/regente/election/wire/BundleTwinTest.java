@@ -119,7 +119,7 @@ class BundleTwinTest {
             for (int id = 1; id <= NODES; id++) {
                 int peer = id;
                 Direction direction = directions.get(node + ">" + peer);
-                for (byte[] bundle : direction.out.take()) {
+                for (byte[] bundle : direction.out.takeBundles()) {
                     if (bundled && direction.up) {
                         bytes += bundle.length;
                         frames++;
@@ -176,29 +176,29 @@ class BundleTwinTest {
             try {
                 in.read(bundle, new BundleReader.Listener() {
                     @Override
-                    public void opened(int number, String name, String profile) {
+                    public void onElectionOpened(int number, String name, String profile) {
                         assertThat(name).isEqualTo("e" + number);
                     }
 
                     @Override
-                    public void closed(int number) {
+                    public void onElectionClosed(int number) {
                         throw new AssertionError("nothing is closed here");
                     }
 
                     @Override
-                    public void roundBegan(RoundKind kind, long stampNanos) {
+                    public void onRoundBegin(RoundKind kind, long stampNanos) {
                         if (kind == RoundKind.HEARTBEATS) {
                             back.out.beginRound(RoundKind.ACKNOWLEDGEMENTS, stampNanos);
                         }
                     }
 
                     @Override
-                    public void roundEnded() {
+                    public void onRoundEnd() {
                         back.out.endRound();
                     }
 
                     @Override
-                    public void received(int number, ElectionMessage message) {
+                    public void onMessage(int number, ElectionMessage message) {
                         world.hosts.get(to + "/" + number).deliver(new Event.Received<>(NodeId.of(from), message));
                     }
                 });

@@ -46,10 +46,10 @@ class FrameFuzzTest {
                 Map.of("lease", "500ms"),
                 "VOTER 0",
                 List.of("election"));
-        all.add(real(Frames.CONTROL, Control.hello(hello)));
-        all.add(real(Frames.CONTROL, Control.refused("no")));
-        all.add(real(Frames.CONTROL, Control.ofKind(Control.PROBE)));
-        all.add(real(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER)));
+        all.add(real(Frames.CONTROL, Control.encodeHello(hello)));
+        all.add(real(Frames.CONTROL, Control.encodeRefusal("no")));
+        all.add(real(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE)));
+        all.add(real(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE_ANSWER)));
         for (Body body : ElectionCodecTest.samples().keySet()) {
             all.add(real(1, CODEC.encode(ElectionCodecTest.message(body))));
         }
@@ -113,10 +113,10 @@ class FrameFuzzTest {
     static void decodeControl(byte[] payload) {
         try {
             ByteReader in = new ByteReader(payload);
-            if (in.u8() == Control.HELLO) {
+            if (in.readByte() == Control.HELLO) {
                 Hello.decode(in);
             } else {
-                in.text(Control.MAX_REASON);
+                in.readText(Control.MAX_REASON);
             }
         } catch (MalformedMessage e) {
             assertThat(e.getMessage()).isNotEmpty();

@@ -54,12 +54,12 @@ class HelloTest {
 
     @Test
     void numberWithSecondEncodingIsRejected() {
-        assertThatThrownBy(() -> new ByteReader(new byte[] {(byte) 0x81, 0}).unsigned())
+        assertThatThrownBy(() -> new ByteReader(new byte[] {(byte) 0x81, 0}).readUnsigned())
                 .isInstanceOf(MalformedMessage.class);
         assertThatThrownBy(() -> {
                     byte[] tooLong = new byte[11];
                     Arrays.fill(tooLong, (byte) 0xFF);
-                    new ByteReader(tooLong).unsigned();
+                    new ByteReader(tooLong).readUnsigned();
                 })
                 .isInstanceOf(MalformedMessage.class);
     }
@@ -73,9 +73,9 @@ class HelloTest {
                     .fixed64(number)
                     .toByteArray();
             ByteReader reader = new ByteReader(bytes);
-            assertThat(reader.signed()).isEqualTo(number);
-            assertThat(reader.unsigned()).isEqualTo(number);
-            assertThat(reader.fixed64()).isEqualTo(number);
+            assertThat(reader.readSigned()).isEqualTo(number);
+            assertThat(reader.readUnsigned()).isEqualTo(number);
+            assertThat(reader.readFixed64()).isEqualTo(number);
             reader.expectEnd();
         }
     }

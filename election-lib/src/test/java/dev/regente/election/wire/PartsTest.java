@@ -14,26 +14,26 @@ class PartsTest {
 
     @Test
     void partNamesItsChannelAndWhetherItIsTheLast() throws MalformedMessage {
-        assertThat(parts.join(new byte[] {3, 0, 10})).isEmpty();
-        assertThat(parts.join(new byte[] {3, 1, 11})).contains(new byte[] {10, 11});
+        assertThat(parts.addPart(new byte[] {3, 0, 10})).isEmpty();
+        assertThat(parts.addPart(new byte[] {3, 1, 11})).contains(new byte[] {10, 11});
         assertThat(parts.channel()).isEqualTo(3);
-        assertThat(Parts.cut(3, new byte[Parts.BYTES + 1], Parts.BYTES)).containsExactly(3, 1, 0);
+        assertThat(Parts.createPart(3, new byte[Parts.BYTES + 1], Parts.BYTES)).containsExactly(3, 1, 0);
     }
 
     /** After a first part on channel 3: too short, for the control channel, with an unknown flag, of another message. */
     @ParameterizedTest
     @ValueSource(strings = {"", "03", "0301", "000107", "030207", "040107"})
     void malformedPartIsRefused(String hex) throws MalformedMessage {
-        assertThat(parts.join(new byte[] {3, 0, 10})).isEmpty();
-        assertThatThrownBy(() -> parts.join(HexFormat.of().parseHex(hex))).isInstanceOf(MalformedMessage.class);
+        assertThat(parts.addPart(new byte[] {3, 0, 10})).isEmpty();
+        assertThatThrownBy(() -> parts.addPart(HexFormat.of().parseHex(hex))).isInstanceOf(MalformedMessage.class);
     }
 
     @Test
     void messageIsNoLargerThanFrame() throws MalformedMessage {
-        byte[] part = Parts.cut(3, new byte[2 * Parts.BYTES], 0);
+        byte[] part = Parts.createPart(3, new byte[2 * Parts.BYTES], 0);
         for (int i = 1; i < Frames.MAX_FRAME / Parts.BYTES; i++) {
-            assertThat(parts.join(part)).isEmpty();
+            assertThat(parts.addPart(part)).isEmpty();
         }
-        assertThatThrownBy(() -> parts.join(part)).hasMessageContaining("1048576 bytes");
+        assertThatThrownBy(() -> parts.addPart(part)).hasMessageContaining("1048576 bytes");
     }
 }

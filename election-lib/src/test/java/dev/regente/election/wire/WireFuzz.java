@@ -27,7 +27,7 @@ class WireFuzz {
         return Stream.of(
                         Stream.of(FrameFuzzTest.stream(frames)),
                         frames.stream().map(frame -> FrameFuzzTest.bytes(frame.payload())),
-                        bundles.take().stream())
+                        bundles.takeBundles().stream())
                 .flatMap(each -> each);
     }
 

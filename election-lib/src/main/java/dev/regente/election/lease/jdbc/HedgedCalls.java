@@ -13,9 +13,10 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a series of statements on one connection, and sends a statement again on a second connection if it has no answer after half a
- * second. The first answer counts, and the series continues on its connection. So one connection that has gone silent costs no lease.
- * The first attempt is not cancelled, because a database that is only slow answers it first.
+ * Runs a series of statements on one connection, and sends a statement again on a second connection if it has no answer
+ * after half a second. The first answer counts, and the series continues on its connection. So a single connection that
+ * stops responding does not cost the leader its lease. The first attempt is not cancelled, because a database that is
+ * only slow answers it first.
  *
  * <p>Each statement must therefore be safe to run twice. Used by one thread.
  */
@@ -40,8 +41,8 @@ final class HedgedCalls implements AutoCloseable {
     <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws SQLException {
         try {
             CompletableFuture<T> first = worker.submit(work);
-            wasHedged = !endsWithin(first, HEDGE_MILLIS);
-            return (wasHedged ? hedge(first, work) : first).get();
+            wasHedged = !awaitCompletion(first, HEDGE_MILLIS);
+            return (wasHedged ? raceSecondAttempt(first, work) : first).get();
         } catch (InterruptedException e) {
             worker.abandon();
             worker = new Worker();
@@ -57,22 +58,25 @@ final class HedgedCalls implements AutoCloseable {
         }
     }
 
-    /** Whether the last call was sent twice. The attempt whose answer did not count may have changed a row, or may still do so. */
+    /**
+     * Returns whether the last call was sent twice. The attempt whose answer did not count may have changed a row, or
+     * may still do so.
+     */
     boolean wasHedged() {
         return wasHedged;
     }
 
-    private <T extends @Nullable Object> CompletableFuture<T> hedge(
+    private <T extends @Nullable Object> CompletableFuture<T> raceSecondAttempt(
             CompletableFuture<T> first, BorrowedConnection.Work<T> work) throws InterruptedException {
         Worker other = new Worker();
         try {
             CompletableFuture<T> second = other.submit(work);
-            endsWithin(CompletableFuture.anyOf(first, second), Long.MAX_VALUE);
-            endsWithin(first, second.isCompletedExceptionally() ? Long.MAX_VALUE : PREFER_FIRST_MILLIS);
+            awaitCompletion(CompletableFuture.anyOf(first, second), Long.MAX_VALUE);
+            awaitCompletion(first, second.isCompletedExceptionally() ? Long.MAX_VALUE : PREFER_FIRST_MILLIS);
             if (hasSucceeded(first)) {
                 return first;
             }
-            endsWithin(second, Long.MAX_VALUE);
+            awaitCompletion(second, Long.MAX_VALUE);
             if (!hasSucceeded(second)) {
                 return first;
             }
@@ -89,7 +93,7 @@ final class HedgedCalls implements AutoCloseable {
         return attempt.isDone() && !attempt.isCompletedExceptionally();
     }
 
-    private static boolean endsWithin(CompletableFuture<?> attempt, long millis) throws InterruptedException {
+    private static boolean awaitCompletion(CompletableFuture<?> attempt, long millis) throws InterruptedException {
         try {
             attempt.get(millis, TimeUnit.MILLISECONDS);
             return true;
@@ -107,7 +111,10 @@ final class HedgedCalls implements AutoCloseable {
         worker.returned.join();
     }
 
-    /** A connection with a thread of its own, because neither a pool nor a driver that waits for a socket can be interrupted. */
+    /**
+     * A connection with a thread of its own, because neither a pool nor a driver that waits for a socket can be
+     * interrupted.
+     */
     private final class Worker {
         private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
             Thread created = new Thread(task, Thread.currentThread().getName() + "-jdbc");
@@ -132,7 +139,7 @@ final class HedgedCalls implements AutoCloseable {
 
         private <T extends @Nullable Object> T run(BorrowedConnection.Work<T> work) throws SQLException {
             if (connection == null) {
-                connection = BorrowedConnection.onOwnThread(database);
+                connection = BorrowedConnection.borrowOnLibraryThread(database);
             }
             if (isAbandoned) {
                 throw new CancellationException();

@@ -49,13 +49,16 @@ public final class LeaseTables implements LeaseStore.Session {
         T run(HedgedCalls calls) throws SQLException;
     }
 
-    /** Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the caller. */
+    /**
+     * Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the
+     * caller.
+     */
     public LeaseTables(DataSource database, TablePlace place, String cluster) throws IOException {
         this.database = database;
         this.cluster = cluster;
         try {
-            elections = Tables.find(database, place, ELECTIONS, (name, dialect) -> electionsDefinition(name));
-            candidates = Tables.find(database, place, CANDIDATES, (name, dialect) -> candidatesDefinition(name));
+            elections = Tables.find(database, place, ELECTIONS, (name, dialect) -> formatElectionsDefinition(name));
+            candidates = Tables.find(database, place, CANDIDATES, (name, dialect) -> formatCandidatesDefinition(name));
             String select = "SELECT cluster_name FROM %s WHERE cluster_name = ?";
             for (String found : BorrowedConnection.call(
                     database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
@@ -67,17 +70,19 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     /** Returns the statements that create the tables. */
-    public static List<String> definitions(TablePlace place) {
-        return List.of(electionsDefinition(place.qualify(ELECTIONS)), candidatesDefinition(place.qualify(CANDIDATES)));
+    public static List<String> formatDefinitions(TablePlace place) {
+        return List.of(
+                formatElectionsDefinition(place.qualify(ELECTIONS)),
+                formatCandidatesDefinition(place.qualify(CANDIDATES)));
     }
 
-    private static String electionsDefinition(String name) {
+    private static String formatElectionsDefinition(String name) {
         return "CREATE TABLE " + name + " (cluster_name VARCHAR(64) NOT NULL, election_name VARCHAR(64) NOT NULL,"
                 + " term NUMERIC(19) NOT NULL, holder NUMERIC(10) NOT NULL, holder_identity NUMERIC(19) NOT NULL,"
                 + " row_version NUMERIC(19) NOT NULL, PRIMARY KEY (cluster_name, election_name))";
     }
 
-    private static String candidatesDefinition(String name) {
+    private static String formatCandidatesDefinition(String name) {
         return "CREATE TABLE " + name + " (cluster_name VARCHAR(64) NOT NULL, candidate NUMERIC(10) NOT NULL,"
                 + " candidate_identity NUMERIC(19) NOT NULL, address VARCHAR(" + MAX_ADDRESS + "),"
                 + " signs NUMERIC(19) NOT NULL, settings VARCHAR(300) NOT NULL, secret VARCHAR(64) NOT NULL,"
@@ -88,7 +93,7 @@ public final class LeaseTables implements LeaseStore.Session {
     public void batch(LeaseStore.Operations operations) throws IOException {
         try (HedgedCalls calls = new HedgedCalls(database)) {
             batch.set(calls);
-            // requests that are queued while the pool has no connection join this batch
+            // Wait for a connection first, so that requests that are queued in the meantime can join this batch.
             call(connection -> null);
             operations.run();
         } finally {
@@ -97,10 +102,10 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     private <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws IOException {
-        return withCalls(calls -> calls.call(work));
+        return runWithHedgedCalls(calls -> calls.call(work));
     }
 
-    private <T extends @Nullable Object> T withCalls(Statements<T> statements) throws IOException {
+    private <T extends @Nullable Object> T runWithHedgedCalls(Statements<T> statements) throws IOException {
         HedgedCalls shared = batch.get();
         try (HedgedCalls own = shared == null ? new HedgedCalls(database) : null) {
             return statements.run(shared == null ? own : shared);
@@ -113,7 +118,7 @@ public final class LeaseTables implements LeaseStore.Session {
 
     @Override
     public LeaseRecord read(String election) throws IOException {
-        NamedRow found = withCalls(calls -> {
+        NamedRow found = runWithHedgedCalls(calls -> {
             NamedRow row = read(calls, election);
             return row == null ? insert(calls, election) : row;
         });
@@ -130,7 +135,7 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     private LeaseRecord replaceOrRead(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
-        return withCalls(calls -> replace(calls, election, expected, next)) ? next : read(election);
+        return runWithHedgedCalls(calls -> replace(calls, election, expected, next)) ? next : read(election);
     }
 
     private boolean replace(HedgedCalls calls, String election, LeaseRecord expected, LeaseRecord next)
@@ -229,7 +234,8 @@ public final class LeaseTables implements LeaseStore.Session {
         } catch (IOException failure) {
             for (Candidate other : candidates()) {
                 if (other.number() == it.number()) {
-                    return other.isSame(it); // only the answer may have been lost
+                    // The insert may have succeeded, with only its reply lost.
+                    return other.isSame(it);
                 }
             }
             // Some databases quote the row in their error message, so the secret is removed from it.

@@ -47,7 +47,7 @@ final class HeldLease {
     }
 
     private long leaseNanos() {
-        boolean isShorter = node.settings().leased() && !removed.contains(LeaseRule.DRIFT_OFF_THE_LEASE);
+        boolean isShorter = node.settings().isLeased() && !removed.contains(LeaseRule.DRIFT_OFF_THE_LEASE);
         return isShorter ? node.settings().leadNanos() : node.settings().times().leaseNanos();
     }
 
@@ -71,7 +71,7 @@ final class HeldLease {
         token = term;
         newestToken = Math.max(newestToken, term);
         endNanos = until;
-        // before Elected, so that isLeader() is true for a listener of Elected
+        // Publish LeadUntil before Elected, so that isLeader() is true for a listener of Elected.
         node.publish(new ElectionNotice.LeadUntil(token, until));
         if (isNew) {
             node.publish(new ElectionNotice.Elected(token));
@@ -102,6 +102,7 @@ final class HeldLease {
         node.publish(new ElectionNotice.Revoked(ended, reason));
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         token = state.number("token", token);
         newestToken = state.number("newestToken", newestToken);

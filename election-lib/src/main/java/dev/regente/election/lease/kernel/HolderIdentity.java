@@ -26,7 +26,10 @@ public final class HolderIdentity {
         return (random << LEASE_BITS & Long.MAX_VALUE) | exponent << DIGIT_BITS | digits;
     }
 
-    /** Whether this process runs release 0.3, which waits for its own lease duration instead of the holder's. */
+    /**
+     * Returns whether the process with this identity runs release 0.3, which waits for its own lease duration instead
+     * of the holder's.
+     */
     public static boolean ignoresLeases(long identity) {
         return identity < 0;
     }

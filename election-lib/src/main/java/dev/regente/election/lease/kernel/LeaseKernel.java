@@ -66,9 +66,10 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     /**
      * Creates the candidate of a server, whose identity is a {@link HolderIdentity}.
      *
-     * @param settings its roster contains this node only: the others introduce themselves
+     * @param settings the settings, whose roster contains only this node, because the other candidates introduce
+     *     themselves when they connect
      * @param storeName what explanations call the {@link #STORE}
-     * @param renewalNanos the time between two renewals; a third of the lease if that is shorter
+     * @param renewalNanos the time between two renewals, which is capped at a third of the lease
      */
     public LeaseKernel(
             ElectionSettings settings,
@@ -102,32 +103,34 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
 
     // ------------------------------------------------------------------ queries
 
-    /** The token that this node holds, 0 if none. */
+    /** Returns the token that this node holds, 0 if none. */
     public long token() {
         return lead.token();
     }
 
-    /** Whether this node leads at this moment of its own clock. */
+    /** Returns whether this node leads at this moment of its own clock. */
     public boolean isLeader(long nowNanos) {
         return lead.isLeader(nowNanos);
     }
 
-    /** The leader that this node knows, itself included, or null. */
+    /** Returns the leader that this node knows, itself included, or null. */
     public NodeId leader() {
         return follower.knownLeader();
     }
 
-    /** The highest term that this node has seen. */
+    /** Returns the highest term that this node has seen. */
     public long highestTerm() {
         return access.highestTerm();
     }
 
-    /** Whether the row is new or was reset, so that this node cannot tell whether an earlier holder still leads. */
+    /**
+     * Returns whether the row is new or was reset, so that this node cannot tell whether an earlier holder still leads.
+     */
     public boolean isHolderUnknown() {
         return access.row().isHolderUnknown();
     }
 
-    /** Why this node may not lead now, or null if it may. */
+    /** Returns why this node may not lead now, or null if it may. */
     public String whyIneligible() {
         return roles.whyIneligible();
     }
@@ -180,7 +183,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         if (!peer.equals(access.register())) {
             node.connectedPeers().add(peer);
-            roles.introduce(peer);
+            roles.sendIntroduction(peer);
             if (lead.holdsToken()) {
                 node.send(peer, new HoldsRow(access.row(), node.now()));
             }
@@ -242,7 +245,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             case LeaseStateMachine.POLL -> roles.pollRow();
             case LeaseStateMachine.TAKE -> roles.takeRowWhenLeaseExpires();
             case LeaseStateMachine.RETRY -> roles.startNomination();
-            case Stagger.TURN -> roles.takeTurn();
+            case Stagger.TURN -> roles.startPostponedNomination();
             case STEP_DOWN_END -> roles.setSteppedDown(false);
             case Follower.LEADER_SILENT -> roles.suspectLeader("silent");
             case HeldLease.HEARTBEAT -> roles.sendHeartbeats();
@@ -292,7 +295,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     }
 
     private void handOff(NodeId requested) {
-        NodeId target = requested != null ? requested : bestFollower();
+        NodeId target = requested != null ? requested : findBestFollower();
         String why = null;
         if (!lead.holdsToken()) {
             why = "does-not-lead";
@@ -309,8 +312,8 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         node.publish(new ElectionNotice.HandOffEnded(target, why == null, why == null ? "handed-off" : why));
     }
 
-    /** The connected candidate of the highest rank that can lead, or null. */
-    private NodeId bestFollower() {
+    /** Returns the connected candidate of the highest rank that can lead, or null. */
+    private NodeId findBestFollower() {
         NodeId best = null;
         for (NodeId id : node.roster().ids()) {
             if (node.connectedPeers().contains(id)
@@ -334,6 +337,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         StateFields.restore(state, this::fields);
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     private void fields(StateFields state) {
         state.part("node", node::fields);
         state.nodes("connected", node.connectedPeers());
@@ -341,7 +345,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         closed = state.flag("closed", closed);
         state.part("roles", roles::fields);
         if (state.optional(LATE_ANSWERS, true)) {
-            state.part(LATE_ANSWERS, access::lateAnswerFields);
+            state.part(LATE_ANSWERS, access::saveOrRestoreLateAnswers);
         }
         roles.awaitsSuccessor =
                 state.optional(AWAITS_SUCCESSOR, roles.awaitsSuccessor) && state.flag(AWAITS_SUCCESSOR, true);

@@ -1,17 +1,19 @@
 package dev.regente.election.lease.kernel;
 
 /**
- * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them. The public API has no
- * such switch.
+ * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them.
+ * The public API has no such switch.
  */
 public enum LeaseRule {
     /** Each row that a process writes has a version of its own, also when it only renews the leadership. */
     OWN_VERSION,
     /** A term is above all terms that its candidate has seen, not only above that of the row. */
     ABOVE_ALL_SEEN,
-    /** A lease counts from the moment at which the write was sent, not from the answer. */
+    /** A lease is measured from the moment at which the write was sent, not from the answer. */
     LEASE_FROM_SEND,
-    /** The lease of the leader is shorter than the wait of the candidates, by the drift of the clocks and by the margin. */
+    /**
+     * The lease of the leader is shorter than the wait of the candidates, by the drift of the clocks and by the margin.
+     */
     DRIFT_OFF_THE_LEASE,
     /** A candidate waits for a whole lease after it first saw the current version of the row. */
     WHOLE_WAIT,

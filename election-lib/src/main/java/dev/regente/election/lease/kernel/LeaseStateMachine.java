@@ -60,7 +60,9 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     private String ineligibleReason = "";
 
     private boolean steppedDown;
-    /** Whether the last leader has transferred the leadership to another node, which has one timeout to take the row. */
+    /**
+     * Whether the last leader has transferred the leadership to another node, which has one timeout to take the row.
+     */
     boolean awaitsSuccessor;
 
     LeaseStateMachine(
@@ -92,21 +94,21 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         return node.settings().times().leaseNanos() / 3;
     }
 
-    private void awaitAnswer() {
+    private void startAnswerTimer() {
         long quarter = node.settings().times().leaseNanos() / 4;
         node.startTimer(ANSWER, Math.min(node.settings().timeoutNanos(), quarter));
     }
 
     void readRow() {
         access.read();
-        awaitAnswer();
+        startAnswerTimer();
     }
 
-    /** Takes or renews the row. A leader that has seen a higher term than its own goes on in a new one. */
+    /** Takes or renews the row. A leader that has seen a higher term than its own continues in a new, higher term. */
     void writeRow() {
         boolean isRenewal = lead.holdsToken() && lead.token() >= access.highestTerm();
-        access.hold(isRenewal ? lead.token() : access.nextTerm());
-        awaitAnswer();
+        access.writeSelfAsHolder(isRenewal ? lead.token() : access.nextTerm());
+        startAnswerTimer();
     }
 
     /**
@@ -116,7 +118,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     private void releaseRow(boolean hasLed, NodeId target) {
         if (access.mayHold()) {
             RegisterRow released = access.release();
-            awaitAnswer();
+            startAnswerTimer();
             if (hasLed) {
                 node.connectedPeers().forEach(peer -> node.send(peer, new ReleasesRow(released, target)));
             }
@@ -125,28 +127,31 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     void handleAnswer(RowAnswer answer) {
         if (lead.holdsToken() && !lead.isLeader(node.now())) {
-            return; // the application may have seen the lease expire, and LEAD_END is about to fire
+            // Do not renew an expired lease: the application may have seen it expire, and LEAD_END is about to fire.
+            return;
         }
         LeaseStoreAccess.Result result = access.handleAnswer(answer);
         if (result == LeaseStoreAccess.Result.IGNORED) {
-            return; // the timer ANSWER runs on
+            // The ANSWER timer keeps running, and will repeat the read.
+            return;
         }
         node.stopTimer(ANSWER);
         boolean isWritten = result == LeaseStoreAccess.Result.WRITTEN;
-        if (access.isOwn()) {
+        if (access.isHeldByThisProcess()) {
             boolean wantsLead = lead.holdsToken() || campaigning;
             boolean mayLead = wantsLead || whyIneligible() == null;
             if (isWritten && mayLead && lead.extend(access.row().term(), access.writtenNanos())) {
                 beginOrExtendLead();
             } else if (wantsLead) {
-                writeRow(); // a lease can only be counted from a write whose send time is known
+                // Write again, because a lease can only be measured from a write whose send time is known.
+                writeRow();
             } else {
                 releaseRow(false, null);
             }
         } else if (lead.holdsToken()) {
             endLead(Reason.SUPERSEDED);
             followRow();
-        } else if (campaigning && (result == LeaseStoreAccess.Result.READ || barredNanos() == 0)) {
+        } else if (campaigning && (result == LeaseStoreAccess.Result.READ || remainingHolderLeaseNanos() == 0)) {
             takeRowWhenLeaseExpires();
         } else if (!isWritten) {
             if (campaigning) {
@@ -182,7 +187,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     void pollRow() {
         awaitsSuccessor = false;
-        long barred = barredNanos();
+        long barred = remainingHolderLeaseNanos();
         schedulePoll(barred > 0 ? Math.min(barred, thirdOfLease()) : thirdOfLease());
         if (lead.holdsToken() || follower.isFollowing() || campaigning || stagger.isWaiting()) {
             return;
@@ -204,12 +209,14 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     void handleHeartbeat(NodeId from, int boot, HoldsRow held) {
         if (!node.connectedPeers().contains(from)) {
-            return; // sent before the connection closed
+            // Ignore a heartbeat that was sent before the connection closed.
+            return;
         }
         RegisterRow row = held.row();
         if (row.term() < access.row().term() || !from.equals(row.holder())) {
             node.explain("ignored-older-leader", "from", from, "term", row.term());
-            introduce(from); // so it learns of the higher term
+            // Tell the sender about the higher term.
+            sendIntroduction(from);
             return;
         }
         if (lead.holdsToken()) {
@@ -227,7 +234,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         node.send(from, new HeartbeatAck(boot, row.term(), held.stampNanos(), whyIneligible() == null));
     }
 
-    void introduce(NodeId peer) {
+    void sendIntroduction(NodeId peer) {
         int priority = node.roster().member(node.self()).priority();
         node.send(peer, new Introduction(priority, whyIneligible() == null, access.highestTerm()));
     }
@@ -259,19 +266,19 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         } else if (whyIneligible() == null && (campaigning || released.target() != null)) {
             campaign();
         } else {
-            stagger.leaderLost(from);
+            stagger.onLeaderLost(from);
             startNomination();
         }
     }
 
     /** Looks for a new leader. At level {@code tokens} nobody waits for the end of a suspected leader's lease. */
     void suspectLeader(String reason) {
-        if (follower.isFollowing() && !node.settings().leased()) {
+        if (follower.isFollowing() && !node.settings().isLeased()) {
             endedIdentity = access.row().identity();
             endedTerm = access.row().term();
         }
         if (follower.isFollowing()) {
-            stagger.leaderLost(follower.leader());
+            stagger.onLeaderLost(follower.leader());
         }
         follower.suspectLeader(reason);
         startNomination();
@@ -289,7 +296,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /** Starts the nomination that this node has postponed in favour of higher-ranked nodes. */
-    void takeTurn() {
+    void startPostponedNomination() {
         stagger.stop();
         startNomination();
     }
@@ -297,18 +304,20 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /**
      * Returns how long the holder's lease may still run. It lasts a whole lease from when this node first saw the row.
      */
-    private long barredNanos() {
+    private long remainingHolderLeaseNanos() {
         RegisterRow row = access.row();
         boolean isOver = row.identity() == endedIdentity
                 && (row.term() <= endedTerm || removed.contains(LeaseRule.EXACT_RELEASE));
         boolean mayBeHeld = row.holder() != null
-                || (row.isHolderUnknown() && node.settings().leased() && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
-        return !mayBeHeld || access.isOwn() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
+                || (row.isHolderUnknown()
+                        && node.settings().isLeased()
+                        && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
+        return !mayBeHeld || access.isHeldByThisProcess() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
                 ? 0
-                : Math.max(0, leaseNanosOf(row) - access.unchangedNanos());
+                : Math.max(0, findHolderLeaseNanos(row) - access.unchangedNanos());
     }
 
-    private long leaseNanosOf(RegisterRow row) {
+    private long findHolderLeaseNanos(RegisterRow row) {
         long known = holderLease.applyAsLong(row.identity());
         return known > 0 ? known : node.settings().times().leaseNanos();
     }
@@ -318,13 +327,14 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         campaigning = true;
         takeRowWhenLeaseExpires();
         if (!access.isWaiting()) {
-            readRow(); // the leader may have renewed the row before it died
+            // Read the row, because the leader may have renewed it before it died.
+            readRow();
         }
     }
 
     /** Takes the row, or starts the wait for the end of its holder's lease. */
     void takeRowWhenLeaseExpires() {
-        long barred = barredNanos();
+        long barred = remainingHolderLeaseNanos();
         if (barred > 0) {
             node.startTimer(TAKE, barred);
         } else if (!access.isWaiting()) {
@@ -391,8 +401,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Excludes the lost leader. Its connection may stay open for long, and waiting for its answer would take longer
-     * than the staggered turns of all other nodes.
+     * Returns whether it is worth asking this peer to campaign. The lost leader is excluded, because its connection may
+     * stay open for long, and waiting for its answer would take longer than the staggered turns of all other nodes.
      */
     @Override
     public boolean mayAnswer(NodeId peer) {
@@ -414,7 +424,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
                 !follows,
                 follows ? follower.leader() : null,
                 follows ? follower.term() : 0,
-                barredNanos(),
+                remainingHolderLeaseNanos(),
                 access.highestTerm());
     }
 
@@ -446,6 +456,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         node.host().startTimer(RETRY, shortest, 2 * bound);
     }
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         state.part("access", access::fields);
         state.part("lead", lead::fields);

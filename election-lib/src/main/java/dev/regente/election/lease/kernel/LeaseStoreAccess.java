@@ -76,13 +76,13 @@ final class LeaseStoreAccess {
         return known;
     }
 
-    /** How long this node has known the present row. */
+    /** Returns how long this node has known the present row. */
     long unchangedNanos() {
         return node.now() - seenNanos;
     }
 
-    /** Whether this process holds the row, as far as it knows. */
-    boolean isOwn() {
+    /** Returns whether this process holds the row, as far as it knows. */
+    boolean isHeldByThisProcess() {
         return row.holder() != null && row.identity() == node.identity();
     }
 
@@ -90,17 +90,17 @@ final class LeaseStoreAccess {
         return waiting;
     }
 
-    /** When the row of {@link Result#WRITTEN} was sent. */
+    /** Returns the time at which this node sent the write that ended with {@link Result#WRITTEN}. */
     long writtenNanos() {
         return pendingWriteNanos;
     }
 
-    /** The highest term seen anywhere. */
+    /** Returns the highest term seen anywhere. */
     long highestTerm() {
         return highestTerm;
     }
 
-    /** The term in which this node may lead next. */
+    /** Returns the term in which this node may lead next. */
     long nextTerm() {
         return (removed.contains(LeaseRule.ABOVE_ALL_SEEN) ? row.term() : highestTerm) + 1;
     }
@@ -117,8 +117,8 @@ final class LeaseStoreAccess {
     }
 
     /** Writes this node into the row, if the row is still the known one. */
-    void hold(long term) {
-        boolean isRenewal = isOwn() && term == row.term();
+    void writeSelfAsHolder(long term) {
+        boolean isRenewal = isHeldByThisProcess() && term == row.term();
         if (!isRenewal || !removed.contains(LeaseRule.OWN_VERSION)) {
             highestVersion++;
         }
@@ -126,9 +126,9 @@ final class LeaseStoreAccess {
         send(row, pendingWrite);
     }
 
-    /** Whether this node holds the row, or has tried to and does not know the result. */
+    /** Returns whether this node holds the row, or has tried to and does not know the result. */
     boolean mayHold() {
-        return isOwn() || (pendingWrite != null && pendingWrite.holder() != null);
+        return isHeldByThisProcess() || (pendingWrite != null && pendingWrite.holder() != null);
     }
 
     /**
@@ -140,7 +140,7 @@ final class LeaseStoreAccess {
         highestVersion++;
         recordPendingWrite(new RegisterRow(
                 undecided == null ? row.term() : Math.max(row.term(), undecided.term()), null, 0, highestVersion));
-        if (isOwn()) {
+        if (isHeldByThisProcess()) {
             send(row, pendingWrite);
         }
         if (undecided != null && undecided.holder() != null) {
@@ -188,7 +188,7 @@ final class LeaseStoreAccess {
         overtaken = 0;
         pendingWrite = null;
         known = true;
-        replace(current);
+        updateKnownRow(current);
         return isWritten ? Result.WRITTEN : expected == null ? Result.READ : Result.REFUSED;
     }
 
@@ -196,7 +196,7 @@ final class LeaseStoreAccess {
     void observe(RegisterRow shown) {
         if (isNewer(shown, row)) {
             overtaken = waiting ? request : 0;
-            replace(shown);
+            updateKnownRow(shown);
         }
     }
 
@@ -204,7 +204,7 @@ final class LeaseStoreAccess {
         return one.term() > other.term() || (one.term() == other.term() && one.version() > other.version());
     }
 
-    private void replace(RegisterRow current) {
+    private void updateKnownRow(RegisterRow current) {
         if (!current.equals(row)) {
             row = current;
             seenNanos = node.now();
@@ -215,6 +215,7 @@ final class LeaseStoreAccess {
 
     // ------------------------------------------------------------------ state
 
+    /** Saves or restores the state of this object; see {@link StateFields}. */
     void fields(StateFields state) {
         row = state.value("row", row, RegisterRow::toValue, RegisterRow::fromValue);
         known = state.flag("known", known);
@@ -229,7 +230,7 @@ final class LeaseStoreAccess {
     }
 
     /** Saves or restores the fields that are needed only to handle late answers. */
-    void lateAnswerFields(StateFields state) {
+    void saveOrRestoreLateAnswers(StateFields state) {
         unanswered = state.number("unanswered", unanswered);
         overtaken = state.number("overtaken", overtaken);
     }

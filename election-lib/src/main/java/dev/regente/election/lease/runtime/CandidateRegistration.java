@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods block for as long as the store does. Used by one thread at a time.
  */
 public final class CandidateRegistration {
-    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    /** The logger keeps its name from earlier releases, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.lease.runtime.Membership");
 
     private static final int MAX_CANDIDATES = 64;
@@ -73,7 +73,7 @@ public final class CandidateRegistration {
             LeaseStore store, String cluster, long identity, String sharedSettings, boolean hasOwnKey)
             throws RegistrationException {
         try {
-            Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, sharedSettings, "");
+            Candidate unlisted = new Candidate(pickUnlikelyNumber(), identity, null, 0, sharedSettings, "");
             CandidateRegistration registration =
                     new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
@@ -96,15 +96,16 @@ public final class CandidateRegistration {
         do {
             List<Candidate> present = removeDead(() -> {});
             updateObstacle(present);
-            int first = obstacle == null ? refused % MAX_CANDIDATES + 1 : unlikelyNumber();
-            String secret = present.isEmpty() ? newSecret() : present.get(0).secret();
-            self = new Candidate(freeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
+            int first = obstacle == null ? refused % MAX_CANDIDATES + 1 : pickUnlikelyNumber();
+            String secret =
+                    present.isEmpty() ? generateSecret() : present.get(0).secret();
+            self = new Candidate(findFreeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
             refused = self.number();
         } while (obstacle == null && !session.join(self));
     }
 
     /** Picks a number that others are unlikely to take, because an unlisted process cannot reserve one. */
-    private static int unlikelyNumber() {
+    private static int pickUnlikelyNumber() {
         return MAX_CANDIDATES / 2 + new SecureRandom().nextInt(MAX_CANDIDATES / 2);
     }
 
@@ -143,7 +144,7 @@ public final class CandidateRegistration {
         return present;
     }
 
-    private static int freeNumber(List<Candidate> present, int first) {
+    private static int findFreeNumber(List<Candidate> present, int first) {
         int number = first;
         for (Candidate other : present) {
             number += other.number() == number ? 1 : 0;
@@ -151,7 +152,7 @@ public final class CandidateRegistration {
         return number;
     }
 
-    private String newSecret() {
+    private String generateSecret() {
         byte[] bytes = new byte[settings.keepsKey() ? SECRET_BYTES : 0];
         new SecureRandom().nextBytes(bytes);
         return HexFormat.of().formatHex(bytes);
@@ -170,7 +171,8 @@ public final class CandidateRegistration {
     /** Returns the key with which candidates prove who they are, if the store keeps it. */
     public Optional<CredentialSource> key() {
         return settings.keepsKey()
-                ? Optional.of(SharedKeys.source("register", HexFormat.of().parseHex(self.secret())))
+                ? Optional.of(SharedKeys.createInMemorySource(
+                        "register", HexFormat.of().parseHex(self.secret())))
                 : Optional.empty();
     }
 
@@ -200,8 +202,8 @@ public final class CandidateRegistration {
         List<Candidate> present = new ArrayList<>();
         session.batch(() -> {
             List<Candidate> listed = renewAndList(renewals);
-            // the entry may have been lost between two calls, which is no reason to give up the number and the
-            // leadership
+            // The entry may have been lost between two calls, which is no reason to give up the number and the
+            // leadership.
             boolean isGone = obstacle == null && listed.stream().noneMatch(self::isSame);
             present.addAll(isGone ? renewAndList(renewals) : listed);
         });

@@ -25,7 +25,9 @@ final class CandidateRules {
         this.silenceNanos = silenceNanos;
     }
 
-    /** Whether two processes can take part in one election. Their leases may differ unless one runs release 0.3. */
+    /**
+     * Returns whether two processes can take part in one election. Their leases may differ unless one runs release 0.3.
+     */
     static boolean areCompatible(Candidate one, Candidate other) {
         if (HolderIdentity.ignoresLeases(one.identity()) || HolderIdentity.ignoresLeases(other.identity())) {
             return one.settings().equals(other.settings());
@@ -43,7 +45,7 @@ final class CandidateRules {
             boolean isUnchanged = last != null && last.heartbeats() == candidate.heartbeats();
             Seen current = isUnchanged ? last : new Seen(candidate.heartbeats(), nowNanos);
             now.put(candidate.identity(), current);
-            if (nowNanos - current.sinceNanos() - silenceNanos > leaseOnlyInEntryNanos(candidate)) {
+            if (nowNanos - current.sinceNanos() - silenceNanos > parseLegacyLeaseNanos(candidate)) {
                 dead.add(candidate);
             }
         }
@@ -55,7 +57,7 @@ final class CandidateRules {
      * Returns the lease of a candidate of release 0.3, or else 0. That lease is stored only in the candidate's entry,
      * so the entry must be kept until the lease has expired.
      */
-    private static long leaseOnlyInEntryNanos(Candidate candidate) {
+    private static long parseLegacyLeaseNanos(Candidate candidate) {
         Matcher lease = LEASE.matcher(candidate.settings());
         if (!HolderIdentity.ignoresLeases(candidate.identity()) || !lease.find()) {
             return 0;

@@ -16,11 +16,11 @@ public interface StoreLink {
     StoreLink NONE = new StoreLink() {};
 
     /** Returns the network settings with the candidates' shared key added, if the store keeps one. */
-    default MeshConfig secure(MeshConfig network) {
+    default MeshConfig addSharedKey(MeshConfig network) {
         return network;
     }
 
-    /** Whether this node listens, and connects to the others. */
+    /** Returns whether this node listens, and connects to the others. */
     default boolean hasPort() {
         return true;
     }
@@ -39,12 +39,12 @@ public interface StoreLink {
     }
 
     /** Describes how the store is failing, silent, or too slow for the lease; null if it works. Thread-safe. */
-    default @Nullable String problem() {
+    default @Nullable String describeProblem() {
         return null;
     }
 
     /** Describes why a lease expired without being renewed; null if there is no store. Thread-safe. */
-    default @Nullable String whyNotRenewed() {
+    default @Nullable String describeRenewalFailure() {
         return null;
     }
 
@@ -53,7 +53,7 @@ public interface StoreLink {
      *
      * @param isAlone whether there are other candidates, and none of them is connected
      */
-    default Explanation explain(Explanation state, String election, boolean isAlone) {
+    default Explanation addProblemDetails(Explanation state, String election, boolean isAlone) {
         return state;
     }
 

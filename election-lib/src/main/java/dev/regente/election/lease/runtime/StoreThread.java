@@ -63,7 +63,10 @@ public final class StoreThread implements StoreLink {
             return change == null;
         }
 
-        /** Whether a later request makes this one unnecessary, because this one only reads or both write the same. */
+        /**
+         * Returns whether the later request makes this request unnecessary, because this request only reads or both
+         * write the same row.
+         */
         boolean isReplacedBy(Request later) {
             return !later.isEnd()
                     && election.equals(later.election)
@@ -110,7 +113,7 @@ public final class StoreThread implements StoreLink {
     }
 
     @Override
-    public MeshConfig secure(MeshConfig network) {
+    public MeshConfig addSharedKey(MeshConfig network) {
         return registration.key().map(network::withKey).orElse(network);
     }
 
@@ -143,7 +146,7 @@ public final class StoreThread implements StoreLink {
     }
 
     @Override
-    public @Nullable String problem() {
+    public @Nullable String describeProblem() {
         Long since = waitingSinceNanos;
         String reason = failure;
         String store = "the " + registration.settings.name();
@@ -161,14 +164,14 @@ public final class StoreThread implements StoreLink {
             return store + " has failed" + (seconds == 0 ? "" : " for " + seconds + " s") + ": " + reason
                     + (tooSlow == null ? "" : "; " + tooSlow);
         }
-        // a store that is steadily slow is not silent
+        // Allow for the usual response time, so that a store that is merely slow is not reported as silent.
         boolean isSilent = waited > ONE_SECOND_NANOS + 2 * took;
         return isSilent ? store + ", or its connection pool, has not answered for " + seconds + " s" : tooSlow;
     }
 
     @Override
-    public String whyNotRenewed() {
-        String problem = problem();
+    public String describeRenewalFailure() {
+        String problem = describeProblem();
         boolean mayWaitForPool = failure == null && registration.settings.name().equals("database");
         return problem != null
                 ? problem + (mayWaitForPool ? POOL_ADVICE : "")
@@ -178,9 +181,9 @@ public final class StoreThread implements StoreLink {
     }
 
     @Override
-    public Explanation explain(Explanation state, String election, boolean isAlone) {
+    public Explanation addProblemDetails(Explanation state, String election, boolean isAlone) {
         String store = registration.settings.name();
-        String problem = refused.getOrDefault(election, problem());
+        String problem = refused.getOrDefault(election, describeProblem());
         Explanation answer = problem == null ? state : state.with(store.replace(' ', '-'), problem);
         String obstacle = registration.obstacle;
         answer = obstacle == null ? answer : answer.with("waits", obstacle);
@@ -315,8 +318,8 @@ public final class StoreThread implements StoreLink {
                 recordSuccess();
             }
         } catch (IOException | RuntimeException e) {
-            // whether the present request has changed the row is unknown
-            batch.forEach(request -> answer(request, null));
+            // It is unknown whether the failed request has changed the row.
+            batch.forEach(request -> deliverAnswer(request, null));
             throw e;
         } finally {
             hasEnded |= batch.stream().anyMatch(Request::isEnd);
@@ -329,13 +332,13 @@ public final class StoreThread implements StoreLink {
             boolean isNeeded = !request.isEnd()
                     && batch.subList(i + 1, batch.size()).stream().noneMatch(request::isReplacedBy);
             if (isNeeded) {
-                answer(request, change(request.election(), request.change()));
+                deliverAnswer(request, executeChange(request.election(), request.change()));
             }
         }
     }
 
     /** Executes one request and returns the resulting row. An unlisted process may only read or release the row. */
-    private @Nullable RegisterRow change(String election, ChangeRow change) throws IOException {
+    private @Nullable RegisterRow executeChange(String election, ChangeRow change) throws IOException {
         RegisterRow next = change.next();
         try {
             LeaseRecord now = next == null || (registration.obstacle != null && next.holder() != null)
@@ -364,7 +367,7 @@ public final class StoreThread implements StoreLink {
                 row.term(), row.holder() == null ? 0 : row.holder().number(), row.identity(), row.version());
     }
 
-    private void answer(Request request, @Nullable RegisterRow row) {
+    private void deliverAnswer(Request request, @Nullable RegisterRow row) {
         if (!request.isEnd()) {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
@@ -379,8 +382,8 @@ public final class StoreThread implements StoreLink {
 
     private void handleFailure(Throwable e) {
         if (e instanceof InterruptedException) {
-            LOG.warn(
-                    "the lease store thread was interrupted; it ignores the interrupt. Do not interrupt Regente's threads");
+            LOG.warn("the lease store thread was interrupted; it ignores the interrupt. Do not interrupt "
+                    + "Regente's threads");
         } else if (e instanceof IOException || e instanceof RuntimeException) {
             failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         } else {

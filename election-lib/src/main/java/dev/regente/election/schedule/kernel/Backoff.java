@@ -6,8 +6,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells a leader when it need not read the store: until its next slot is due, or until a failed slot may be retried.
- * Only a newer leader could change the job's row meanwhile, so a pause holds only for the token under which it began.
+ * Decides how long a leader can skip reading the store: until the next scheduled run (<em>slot</em>) is due, or until a
+ * failed run may be retried. Only a newer leader could change the job's row meanwhile, so a pause holds only for the
+ * fencing token under which it began.
  */
 final class Backoff {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofSeconds(1);

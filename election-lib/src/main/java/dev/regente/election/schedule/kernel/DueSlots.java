@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds and counts the slots of a schedule.
+ * Finds and counts the times at which a schedule is due, which are called <em>slots</em>.
  *
  * @param schedule returns the first slot after a given time, or null if there is none
  */
@@ -28,7 +28,7 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
     }
 
     /** Returns the newest {@code limit} slots after {@code last} and up to {@code now}, oldest first. */
-    List<Instant> newest(Instant last, Instant now, int limit) {
+    List<Instant> findNewest(Instant last, Instant now, int limit) {
         List<Instant> found = new ArrayList<>();
         // A schedule can only be read forwards, so double the window until it holds enough slots.
         for (Duration back = Duration.ofSeconds(1); ; back = back.multipliedBy(2)) {
@@ -58,7 +58,7 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
     }
 
     /** Returns a positive hash of the schedule, by which nodes detect that their schedules differ. */
-    public long fingerprint() {
+    public long computeFingerprint() {
         long hash = 1;
         Instant moment = FIRST_SAMPLE;
         for (int i = 0; i < SAMPLES; i++) {

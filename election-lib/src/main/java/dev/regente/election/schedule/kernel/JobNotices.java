@@ -4,36 +4,36 @@ import dev.regente.election.schedule.kernel.Row.Run;
 import java.time.Instant;
 
 /**
- * The events that the kernels of a job report to their host, for logs and metrics. An implementation must not change a
- * kernel.
+ * The events that the kernels of a job report to their host, for logs and metrics. A <em>slot</em> is one scheduled
+ * run. An implementation must not change the state of a kernel.
  */
 public interface JobNotices {
     /** Called when this node starts to wait for a run on another node. */
-    default void waitingForLock(long limitMillis) {}
+    default void onWaitingForLock(long limitMillis) {}
 
     /** Called when this node has taken over the run lock from a node that stopped sending heartbeats. */
-    default void tookOverLock(long silentMillis) {}
+    default void onLockTakenOver(long silentMillis) {}
 
     /** Called when a slot is claimed but not done, although no run is in progress. */
-    default void foundOpenSlot(Run open, boolean isRepeated) {}
+    default void onUnfinishedRunFound(Run open, boolean isRepeated) {}
 
     /** Called when the work of a slot ends after another leader has claimed the slot or marked it as done. */
-    default void endedLate(Run run) {}
+    default void onRunEndedLate(Run run) {}
 
     /** Called when slots will never run. */
-    default void missed(int count) {}
+    default void onRunsMissed(int count) {}
 
     /** Called when the slots from {@code first} (inclusive) to {@code next} (exclusive) are too old to catch up. */
-    default void dropped(Instant first, Instant next, int count) {
-        missed(count);
+    default void onRunsDropped(Instant first, Instant next, int count) {
+        onRunsMissed(count);
     }
 
     /** Called when the previous leader had a different schedule, which has this fingerprint. */
-    default void scheduleDiffers(long fingerprint) {}
+    default void onScheduleMismatch(long fingerprint) {}
 
     /** Called when an exactly-once job loses the slots between these times because its schedule has changed. */
-    default void lostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
+    default void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
 
     /** Called when the job cannot continue until the election issues a token above {@code stored}. */
-    default void needsTokenAbove(long stored, long own) {}
+    default void onLargerTokenNeeded(long stored, long own) {}
 }

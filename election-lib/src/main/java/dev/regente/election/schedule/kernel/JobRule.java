@@ -2,7 +2,8 @@ package dev.regente.election.schedule.kernel;
 
 /**
  * The safety rules of the job protocol. Tests switch off one rule at a time, to show that their checks notice. The
- * public API has no such switch.
+ * public API has no such switch. A <em>slot</em> is one scheduled run, and it is <em>open</em> from the time a leader
+ * claims it until it is marked as done.
  */
 public enum JobRule {
     /** Start work only after the compare-and-set that claims its slot has succeeded. */
@@ -13,13 +14,15 @@ public enum JobRule {
     ONLY_OWN_OPEN_SLOT,
     /** Discard unconfirmed claims after another node has held the lock, because that node may have the same token. */
     OWN_ONLY_UNDER_OWN_LOCK,
-    /** Run no slot of a gap at or after the gap's end. */
+    /**
+     * When running slots that an earlier leader skipped (see {@link SlotGaps}), stop at the end of the skipped range.
+     */
     GAP_ENDS,
     /** Claim a slot only while holding the run lock. */
     LOCK_BEFORE_CLAIM,
     /** Change the lock's row with each heartbeat, so that waiting nodes see that the holder is alive. */
     HEARTBEAT_CHANGES_ROW,
-    /** Expire the lock after the holder's silence limit, not after that of the waiting node. */
+    /** Expire the lock after the heartbeat timeout of the holder, and not after the timeout of the waiting node. */
     LIMIT_OF_HOLDER,
     /** Leave the slot open when exactly-once work fails, so that it is retried. */
     FAILURE_LEAVES_OPEN,

@@ -1,10 +1,10 @@
 package dev.regente.election.schedule.kernel;
 
 /**
- * The settings of a job for one poll.
+ * The settings of a job for one poll, which is one check for scheduled runs (<em>slots</em>) that are due.
  *
  * @param catchUp the maximum number of due slots to run; older ones are skipped
- * @param limitMillis the silence limit: how long the run lock stays valid without a heartbeat
+ * @param limitMillis how long the run lock stays valid without a heartbeat
  * @param waitsUntilLate whether a larger token may belong to another election that still runs the job
  */
 public record JobSettings(
@@ -24,7 +24,7 @@ public record JobSettings(
         EXACTLY_ONCE
     }
 
-    boolean repeats() {
+    boolean shouldRepeatInterrupted() {
         return repeatsInterrupted || mode == Mode.EXACTLY_ONCE;
     }
 }

@@ -14,7 +14,7 @@ final class KnownRows {
     private final Map<RowKey, @Nullable Row> rows = new LinkedHashMap<>();
 
     /** Returns whether the row is not cached, and must be read. */
-    boolean lacks(RowKey key) {
+    boolean needsRead(RowKey key) {
         return !rows.containsKey(key);
     }
 
@@ -24,6 +24,7 @@ final class KnownRows {
         return rows.get(key);
     }
 
+    /** Returns a step that reads the row from the store and caches it. */
     Step read(RowKey key) {
         return new Step.Read(key, row -> rows.put(key, row));
     }
@@ -39,7 +40,7 @@ final class KnownRows {
         });
     }
 
-    void forget() {
+    void clear() {
         rows.clear();
     }
 }

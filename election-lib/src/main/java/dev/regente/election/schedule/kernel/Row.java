@@ -5,7 +5,8 @@ import java.time.Instant;
 /** A row that a job keeps in its store. */
 public sealed interface Row {
     /**
-     * The last slot that was claimed, either in the job's main row or in one of its {@linkplain SlotGaps gaps}.
+     * The last scheduled run (<em>slot</em>) that was claimed, either in the job's main row or within a gap. A
+     * {@linkplain SlotGaps gap} is a range of slots that a leader skipped because its clock was ahead.
      *
      * @param token the fencing token of the leader that claimed the slot; 0 if the row only records the job's creation
      */
@@ -22,9 +23,9 @@ public sealed interface Row {
     record ScheduleVersion(Instant since, long fingerprint) implements Row {}
 
     /**
-     * The run lock.
+     * The lock that keeps two runs of the job from overlapping.
      *
-     * @param limitMillis the silence limit of the holder
+     * @param limitMillis how long the lock stays valid without a heartbeat of its holder
      * @param holder a random number of 47 bits that identifies the holder
      * @param heartbeats a counter of 16 bits, which wraps around
      */

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A lock in the store that keeps two runs of a job from overlapping, even when the leader changes. The holder changes
  * the lock's row with each heartbeat. Another node acquires the lock when it is released, or when the row has not
- * changed for the holder's <em>silence limit</em>. Each node measures that time itself, so clocks need not agree.
+ * changed for the holder's heartbeat timeout (the <em>limit</em>). Each node measures that time itself, so clocks need
+ * not agree.
  */
 public final class RunLock {
     /** One poll counts for at most a third of the limit, because the store may have been down between polls. */
@@ -37,7 +38,7 @@ public final class RunLock {
      * Creates the lock of one node.
      *
      * @param holder identifies this node, and must differ from the number of every other node
-     * @param isEnabled false if the store does not support the lock's row; the lock then always counts as held
+     * @param isEnabled whether the store supports the lock's row; if it does not, the lock always counts as held
      */
     public RunLock(long holder, boolean isEnabled, JobNotices notices, Set<JobRule> removed) {
         this.holder = holder;
@@ -50,47 +51,47 @@ public final class RunLock {
         return holder;
     }
 
-    /** Whether a run may begin. */
+    /** Returns whether this node holds the lock, so that a run may begin. */
     public boolean isHeld() {
         return !isEnabled || isHeld;
     }
 
-    /** Whether the host must send heartbeats. */
+    /** Returns whether the host must send heartbeats. */
     public boolean needsHeartbeats() {
         return isHeld;
     }
 
     /**
-     * Returns the next step towards the lock, or null if a run on another node is in progress.
+     * Returns the next step towards acquiring the lock, or null if a run on another node is in progress.
      *
      * @param millis the time of a monotonic clock
      */
     public @Nullable Step acquire(long limitMillis, long millis) {
-        if (rows.lacks(RowKey.LOCK)) {
+        if (rows.needsRead(RowKey.LOCK)) {
             return rows.read(RowKey.LOCK);
         }
         Lock stored = (Lock) rows.get(RowKey.LOCK);
         if (observeOtherRun(stored, limitMillis, millis)) {
             if (!isWaiting) {
-                notices.waitingForLock(stored.limitMillis());
+                notices.onWaitingForLock(stored.limitMillis());
             }
             isWaiting = true;
-            rows.forget();
+            rows.clear();
             return null;
         }
         mayHold = true;
-        return rows.replace(RowKey.LOCK, stored, nextHeldRow(stored, limitMillis), isWritten -> {
+        return rows.replace(RowKey.LOCK, stored, createNextHeldRow(stored, limitMillis), isWritten -> {
             isHeld = isWritten;
             isWaiting &= !isWritten;
             if (isWritten && stored != null && !stored.released() && stored.holder() != holder) {
-                notices.tookOverLock(silentMillis);
+                notices.onLockTakenOver(silentMillis);
             }
         });
     }
 
     /**
-     * Records one observation of the lock's row. Returns whether another node holds the lock and has not yet been
-     * silent for its limit.
+     * Records one observation of the lock's row. Returns whether another node holds the lock and its heartbeats have
+     * not timed out.
      */
     public boolean observeOtherRun(@Nullable Lock stored, long ownLimitMillis, long millis) {
         if (stored == null || stored.holder() == holder) {
@@ -119,14 +120,16 @@ public final class RunLock {
      * Returns the row that a heartbeat should write, or null if this node does not hold the stored lock. Changes no
      * state, so the heartbeat thread may call it.
      */
-    public @Nullable Lock heartbeat(@Nullable Lock stored) {
+    public @Nullable Lock createHeartbeatRow(@Nullable Lock stored) {
         if (stored == null || stored.holder() != holder || stored.released()) {
             return null;
         }
-        return removed.contains(JobRule.HEARTBEAT_CHANGES_ROW) ? stored : nextHeldRow(stored, stored.limitMillis());
+        return removed.contains(JobRule.HEARTBEAT_CHANGES_ROW)
+                ? stored
+                : createNextHeldRow(stored, stored.limitMillis());
     }
 
-    private Lock nextHeldRow(@Nullable Lock stored, long limitMillis) {
+    private Lock createNextHeldRow(@Nullable Lock stored, long limitMillis) {
         int heartbeats = stored == null ? 0 : (stored.heartbeats() + 1) % (1 << Lock.HEARTBEAT_BITS);
         return new Lock(limitMillis, holder, heartbeats, false);
     }
@@ -137,7 +140,7 @@ public final class RunLock {
      */
     public @Nullable Step release() {
         isHeld = false;
-        if (mayHold && rows.lacks(RowKey.LOCK)) {
+        if (mayHold && rows.needsRead(RowKey.LOCK)) {
             return rows.read(RowKey.LOCK);
         }
         if (mayHold && rows.get(RowKey.LOCK) instanceof Lock own && own.holder() == holder && !own.released()) {
@@ -145,7 +148,8 @@ public final class RunLock {
             return rows.replace(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
         }
         if (mayHold) {
-            rows.forget(); // another node's run in the cached row may end before the next poll
+            // The cached row may show another node's run, which can end before the next poll.
+            rows.clear();
         }
         mayHold = false;
         return null;
@@ -156,8 +160,8 @@ public final class RunLock {
         isHeld = false;
     }
 
-    /** Restarts the measurement of silence, because the holder may have been unable to reach the store too. */
-    public void storeFailed() {
+    /** Restarts the heartbeat timeout, because the holder may have been unable to reach the store too. */
+    public void onStoreFailure() {
         seen = null;
     }
 }

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Determines, once in each leadership, the time from which a job's schedule applies. A changed schedule applies only
  * from its deployment, so a job that was moved to a time that has just passed does not run at once. A renamed job
- * continues after the last slot of its former name.
+ * continues after the last run that was recorded under its former name.
  */
 final class ScheduleChange {
     private final KnownRows rows;
@@ -36,13 +36,13 @@ final class ScheduleChange {
      * @param onChange called when the stored schedule has been replaced by a different one
      */
     @Nullable
-    Step find(long token, Instant deployed, Instant now, boolean hasFormerName, Runnable onChange) {
+    Step nextStep(long token, Instant deployed, Instant now, boolean hasFormerName, Runnable onChange) {
         if (sinceToken == token && !since.isAfter(now)) {
             return null;
-        } else if (rows.lacks(RowKey.SCHEDULE)) {
+        } else if (rows.needsRead(RowKey.SCHEDULE)) {
             return rows.read(RowKey.SCHEDULE);
         }
-        fingerprint = fingerprint == 0 ? slots.fingerprint() : fingerprint;
+        fingerprint = fingerprint == 0 ? slots.computeFingerprint() : fingerprint;
         ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
         boolean differs = stored != null && stored.fingerprint() != fingerprint;
         // A stored time in the future was written by a node whose clock was ahead.
@@ -51,11 +51,11 @@ final class ScheduleChange {
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
             return rows.replace(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {
-                    notices.scheduleDiffers(stored.fingerprint());
+                    notices.onScheduleMismatch(stored.fingerprint());
                     onChange.run();
                 }
             });
-        } else if (hasFormerName && rows.lacks(RowKey.FORMER)) {
+        } else if (hasFormerName && rows.needsRead(RowKey.FORMER)) {
             return rows.read(RowKey.FORMER);
         }
         since = stored.since();

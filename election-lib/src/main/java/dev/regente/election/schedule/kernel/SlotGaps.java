@@ -11,9 +11,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the ranges of slots that a leader has skipped, called <em>gaps</em>. A leader whose clock is a day ahead
- * claims one of tomorrow's slots. Without a record of the gap before that slot, leaders with the correct time would run
- * nothing for a day.
+ * Stores the ranges of scheduled runs (<em>slots</em>) that a leader has skipped, called <em>gaps</em>. A leader whose
+ * clock is a day ahead claims one of tomorrow's slots. Without a record of the gap before that slot, leaders with the
+ * correct time would run nothing for a day.
  *
  * <p>A gap has two rows: the last slot that was claimed in or before it, and the slot that ends it. Only the
  * {@value RowKey#GAPS} gaps that end last are kept, and the slots of a forgotten gap never run. No slot runs twice,
@@ -37,7 +37,7 @@ final class SlotGaps {
         this.removed = removed;
     }
 
-    private Instant endOf(int gap) {
+    private Instant getGapEnd(int gap) {
         return rows.get(gapEnd(gap)) instanceof GapEnd end ? end.slot() : Instant.MIN;
     }
 
@@ -48,9 +48,9 @@ final class SlotGaps {
     @Nullable
     Step nextRead() {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
-            if (rows.lacks(lastInGap(gap))) {
+            if (rows.needsRead(lastInGap(gap))) {
                 return rows.read(lastInGap(gap));
-            } else if (rows.get(lastInGap(gap)) != null && rows.lacks(gapEnd(gap))) {
+            } else if (rows.get(lastInGap(gap)) != null && rows.needsRead(gapEnd(gap))) {
                 return rows.read(gapEnd(gap));
             }
         }
@@ -61,7 +61,7 @@ final class SlotGaps {
     @Nullable
     RowKey findGapAt(Instant now) {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
-            boolean isBeforeEnd = now.isBefore(endOf(gap)) || removed.contains(JobRule.GAP_ENDS);
+            boolean isBeforeEnd = now.isBefore(getGapEnd(gap)) || removed.contains(JobRule.GAP_ENDS);
             if (isBeforeEnd && rows.get(lastInGap(gap)) instanceof Run run && !now.isBefore(run.slot())) {
                 return lastInGap(gap);
             }
@@ -69,18 +69,20 @@ final class SlotGaps {
         return null;
     }
 
-    /** Sets the claim whose gap is to be stored. Null stops the storing. */
+    /** Sets the claim whose gap is to be stored. Passing null cancels the pending writes. */
     void setPendingClaim(Step.@Nullable Work newClaim) {
         claim = newClaim;
         writes = 0;
-        rows.forget();
+        rows.clear();
     }
 
-    /** Pauses the storing after a failure of the store, or resumes it from what the rows contain. */
+    /**
+     * Pauses the writing of the gap after a failure of the store, or resumes it from the current content of the rows.
+     */
     void setPaused(boolean paused) {
         isPaused = paused;
         writes = Math.min(writes, 1);
-        rows.forget();
+        rows.clear();
     }
 
     /** Returns the next step towards storing the pending gap, which may be a read; null if there is none. */
@@ -92,12 +94,13 @@ final class SlotGaps {
         Step read = writes == 0 ? chooseIndex(claim.key()) : null;
         if (read != null) {
             return read;
-        } else if (rows.lacks(lastInGap(index)) || rows.lacks(gapEnd(index))) {
-            return rows.read(rows.lacks(lastInGap(index)) ? lastInGap(index) : gapEnd(index));
+        } else if (rows.needsRead(lastInGap(index)) || rows.needsRead(gapEnd(index))) {
+            return rows.read(rows.needsRead(lastInGap(index)) ? lastInGap(index) : gapEnd(index));
         }
         GapEnd emptied = new GapEnd(Instant.EPOCH, writer);
         if (writes > 0 && !emptied.equals(rows.get(gapEnd(index)))) {
-            setPendingClaim(null); // the last write succeeded without a reply, or another leader uses these rows
+            // Either the last write succeeded without a reply, or another leader is using these rows.
+            setPendingClaim(null);
             return null;
         }
         RowKey key = writes == 1 ? lastInGap(index) : gapEnd(index);
@@ -121,10 +124,10 @@ final class SlotGaps {
     private @Nullable Step chooseIndex(RowKey inUse) {
         index = inUse.equals(lastInGap(0)) ? 1 : 0;
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
-            if (rows.lacks(gapEnd(gap))) {
+            if (rows.needsRead(gapEnd(gap))) {
                 return rows.read(gapEnd(gap));
             }
-            index = !inUse.equals(lastInGap(gap)) && endOf(gap).isBefore(endOf(index)) ? gap : index;
+            index = !inUse.equals(lastInGap(gap)) && getGapEnd(gap).isBefore(getGapEnd(index)) ? gap : index;
         }
         return null;
     }

@@ -121,7 +121,7 @@ public final class SlotKernel {
     /**
      * Creates the kernel.
      *
-     * @param createdAt a job that is new in the store has no slots before this time
+     * @param createdAt the time at which the job was created; a job that is new in the store has no earlier slots
      * @param removed the rules that a test switches off; empty in production
      */
     public SlotKernel(DueSlots slots, Instant createdAt, RunLock lock, JobNotices notices, Set<JobRule> removed) {
@@ -166,7 +166,8 @@ public final class SlotKernel {
         }
         if (lock.checkAndClearOtherHolder() && !removed.contains(JobRule.OWN_ONLY_UNDER_OWN_LOCK)) {
             unconfirmed.clear();
-            rows.forget(); // the other lock holder may have changed them
+            // The other lock holder may have changed the cached rows.
+            rows.clear();
         }
         step = state instanceof Choosing ? chooseSlot(token, millis) : null;
         if (step == null) {
@@ -185,11 +186,11 @@ public final class SlotKernel {
 
     /**
      * Records that the store did not answer the last step. This ends the poll, unless a slot is claimed: then the step
-     * was only storing a gap, which can wait for the next poll.
+     * was only storing a range of skipped slots ({@link SlotGaps}), which can wait for the next poll.
      */
-    public void storeFailed() {
+    public void onStoreFailure() {
         gaps.setPaused(true);
-        lock.storeFailed();
+        lock.onStoreFailure();
         if (!(state instanceof Working)) {
             if (state instanceof MarkingDone marking) {
                 state = new MarkDeferred(marking.work());
@@ -201,9 +202,9 @@ public final class SlotKernel {
     }
 
     /** Records how the work of the last step has ended, and how long it took. */
-    public void workEnded(Outcome outcome, Duration time) {
+    public void onWorkEnded(Outcome outcome, Duration time) {
         Work work = ((Working) state).work();
-        rows.forget();
+        rows.clear();
         if (outcome == Outcome.ENDED || (outcome == Outcome.FAILED && removed.contains(JobRule.FAILURE_LEAVES_OPEN))) {
             state = new MarkingDone(work);
         } else if (outcome == Outcome.FAILED) {
@@ -245,7 +246,7 @@ public final class SlotKernel {
             return null;
         } else if (backoff.isPaused(token, poll.now)) {
             return null;
-        } else if (rows.lacks(RowKey.LAST)) {
+        } else if (rows.needsRead(RowKey.LAST)) {
             return rows.read(RowKey.LAST);
         }
         Run last = (Run) rows.get(RowKey.LAST);
@@ -254,7 +255,7 @@ public final class SlotKernel {
             return write(RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
         } else if (!last.slot().isAfter(poll.now)
                 || last.token() > token
-                || !(last.done() || poll.settings.repeats())) {
+                || !(last.done() || poll.settings.shouldRepeatInterrupted())) {
             return claimNextSlot(RowKey.LAST, token, millis);
         }
         // The last slot is in the future: its leader's clock was ahead, or this clock is behind.
@@ -281,13 +282,13 @@ public final class SlotKernel {
             return resolveOpenSlot(key, last, token, millis);
         }
         backoff.clearFailure();
-        Step step = scheduleChange.find(
+        Step step = scheduleChange.nextStep(
                 token, deployedAt(), poll.now, poll.settings.hasFormerName(), () -> reportScheduleChangeLoss(last));
         if (step != null) {
             return step;
         }
         Instant from = last.slot().isAfter(scheduleChange.since()) ? last.slot() : scheduleChange.since();
-        Instant due = firstDue(from);
+        Instant due = findFirstDue(from);
         if (due == null || due.isAfter(poll.now)) {
             backoff.pause(token, poll.now, due);
             return null;
@@ -304,7 +305,8 @@ public final class SlotKernel {
      */
     private void reportScheduleChangeLoss(Run last) {
         if (poll.settings.mode() == Mode.EXACTLY_ONCE && last.slot().isBefore(deployedAt())) {
-            notices.lostToScheduleChange(last.slot(), deployedAt(), slots.countBetween(last.slot(), deployedAt()));
+            notices.onRunsLostToScheduleChange(
+                    last.slot(), deployedAt(), slots.countBetween(last.slot(), deployedAt()));
         }
     }
 
@@ -313,13 +315,13 @@ public final class SlotKernel {
     }
 
     /** Returns the first slot after this moment that is not too old to catch up. It may not be due yet. */
-    private @Nullable Instant firstDue(Instant from) {
+    private @Nullable Instant findFirstDue(Instant from) {
         Instant next = slots.next(from);
         if (next == null || next.isAfter(poll.now)) {
             return next;
         } else if (poll.oldestDue == null) {
             poll.oldestDue =
-                    slots.newest(from, poll.now, poll.settings.catchUp()).get(0);
+                    slots.findNewest(from, poll.now, poll.settings.catchUp()).get(0);
         }
         return next.isAfter(poll.oldestDue) ? next : poll.oldestDue;
     }
@@ -331,19 +333,19 @@ public final class SlotKernel {
         int missed = slots.countBetween(after, next);
         if (missed > 0) {
             reportedUntil = next;
-            notices.dropped(slots.next(after), next, missed);
+            notices.onRunsDropped(slots.next(after), next, missed);
         }
     }
 
     private void handleLargerToken(Run last, long token) {
         backoff.clearFailure();
-        Instant late = TokenConflict.lateAt(last, slots, poll.now);
+        Instant late = TokenConflict.computeTakeoverTime(last, slots, poll.now);
         if (poll.settings.waitsUntilLate()
                 && poll.now.isBefore(late)
                 && !removed.contains(JobRule.OUTBID_ONLY_WHEN_LATE)) {
             backoff.pause(token, poll.now, late);
         } else if (poll.settings.waitsUntilLate() || tokenConflict.recordAndCheckPersistent(last.token())) {
-            notices.needsTokenAbove(last.token(), token);
+            notices.onLargerTokenNeeded(last.token(), token);
         }
     }
 
@@ -354,21 +356,24 @@ public final class SlotKernel {
         if (!holdsLock()) {
             Step step = lock.acquire(poll.settings.limitMillis(), millis);
             if (step instanceof Step.Replace && own == null) {
-                rows.forget(); // the earlier run may have closed its slot before it released the lock
+                rows.clear(); // the earlier run may have closed its slot before it released the lock
             }
             return step;
         } else if (own != null) {
             return claim(open, new Work(key, own.before(), again));
         }
         boolean isTooOld = poll.settings.mode() == Mode.EXACTLY_ONCE
-                && slots.newest(open.slot(), poll.now, poll.settings.catchUp()).size() == poll.settings.catchUp();
-        boolean isRepeated = (poll.settings.repeats() && !isTooOld) || removed.contains(JobRule.ONLY_OWN_OPEN_SLOT);
+                && slots.findNewest(open.slot(), poll.now, poll.settings.catchUp())
+                                .size()
+                        == poll.settings.catchUp();
+        boolean isRepeated =
+                (poll.settings.shouldRepeatInterrupted() && !isTooOld) || removed.contains(JobRule.ONLY_OWN_OPEN_SLOT);
         if (!isRepeated || backoff.failedSlot() == null) {
-            notices.foundOpenSlot(open, isRepeated);
+            notices.onUnfinishedRunFound(open, isRepeated);
         }
         return isRepeated
                 ? claim(open, new Work(key, open, again))
-                : write(key, open, again.asDone(), () -> notices.missed(1));
+                : write(key, open, again.asDone(), () -> notices.onRunsMissed(1));
     }
 
     private Step claim(Run stored, Work work) {
@@ -388,7 +393,7 @@ public final class SlotKernel {
         });
     }
 
-    /** Starts to store a gap if this claim has skipped slots. */
+    /** Starts to store the range of slots that this claim has skipped, if there is one. */
     private void storeGapOf(Work work) {
         Instant next = slots.next(work.before().slot());
         if (next != null && next.isBefore(work.run().slot())) {
@@ -400,7 +405,7 @@ public final class SlotKernel {
         return rows.replace(work.key(), work.run(), work.run().asDone(), isWritten -> {
             state = new Choosing();
             if (!isWritten) {
-                notices.endedLate(work.run());
+                notices.onRunEndedLate(work.run());
             }
         });
     }
@@ -412,7 +417,7 @@ public final class SlotKernel {
         if (work == null) {
             return null;
         }
-        if (rows.lacks(work.key())) {
+        if (rows.needsRead(work.key())) {
             lock.abandon();
             return rows.read(work.key());
         }

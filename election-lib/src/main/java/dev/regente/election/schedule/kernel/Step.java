@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An action that a kernel asks its host to carry out. If a call of the store fails, the host calls the kernel's
- * {@code storeFailed} instead of the step's {@code answer}.
+ * {@code onStoreFailure} instead of the step's {@code answer}.
  */
 public sealed interface Step {
     /** Reads a row. The answer is null if there is none. */
@@ -17,10 +17,10 @@ public sealed interface Step {
     record Replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> answer) implements Step {}
 
     /**
-     * Runs the application's work for a slot. The host then calls {@link SlotKernel#workEnded}.
+     * Runs the application's work for a scheduled run. The host then calls {@link SlotKernel#onWorkEnded}.
      *
      * @param before the content of the row before the claim
-     * @param run the claim
+     * @param run the content of the row after the claim
      */
     record Work(RowKey key, Run before, Run run) implements Step {}
 }

@@ -5,21 +5,21 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * Tracks the conflict in which a job's last slot has a larger token than the current leader. Such a leader claims no
- * slot, so that the tokens of a job never decrease. This class decides when it should ask its election for a larger
- * token.
+ * Tracks the conflict in which a job's last scheduled run (<em>slot</em>) has a larger fencing token than the current
+ * leader. Such a leader claims no slot, so that the tokens of a job never decrease. This class decides when it should
+ * ask its election for a larger token.
  *
  * <p>Usually the leader has just been replaced and does not know it yet. If the conflict persists, tokens have
  * restarted from 1 because all nodes lost their data directories. A third case is a deployment that moves a job into a
- * group. Two elections then have a leader for the job, and each would outbid the other every few seconds, so the
- * group's leader waits until a slot is late.
+ * group. Two elections then have a leader for the job, and each would take the job from the other with a larger token
+ * every few seconds, so the group's leader waits until a slot is late.
  */
 final class TokenConflict {
     private static final int REFUSALS_UNTIL_PERSISTENT = 3;
     private static final Duration LATE_AFTER = Duration.ofSeconds(1);
     /**
-     * An open slot that is this old may have been interrupted. If it is still running, the run lock makes the next run
-     * wait.
+     * An unfinished run that is this old may have been interrupted. If it is still running, the run lock makes the next
+     * run wait.
      */
     private static final Duration LONG_RUN = Duration.ofMinutes(1);
 
@@ -43,9 +43,10 @@ final class TokenConflict {
     }
 
     /** Returns the time after which the other election's leader is late: by then it should have changed this row. */
-    static Instant lateAt(Run last, DueSlots slots, Instant now) {
+    static Instant computeTakeoverTime(Run last, DueSlots slots, Instant now) {
         if (last.slot().isAfter(now.plus(LONG_RUN))) {
-            return now; // claimed by a node whose clock was ahead
+            // The slot was claimed by a node whose clock was ahead.
+            return now;
         }
         Instant next = slots.next(last.slot());
         Instant end = last.done() ? Instant.MAX.minus(LATE_AFTER) : last.slot().plus(LONG_RUN);

@@ -8,8 +8,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node's claims whose write got no reply from the store, and whose work has therefore not started. If the stored
- * row equals one of them, the node may still run that slot without running it twice.
+ * Tracks this node's attempts to claim a scheduled run (<em>slot</em>) that got no reply from the store, and whose work
+ * has therefore not started. If the stored row equals one of them, the node may still run that slot without running it
+ * twice.
  *
  * <p>There are at most two: an earlier claim that was found in the row, and the latest one, which tried to replace it.
  */
@@ -38,7 +39,7 @@ final class UnconfirmedClaims {
 
     /** Discards each claim whose row is known to hold something else. */
     void discardDisproved(KnownRows rows) {
-        claims.removeIf(claim -> !rows.lacks(claim.key()) && !claim.run().equals(rows.get(claim.key())));
+        claims.removeIf(claim -> !rows.needsRead(claim.key()) && !claim.run().equals(rows.get(claim.key())));
     }
 
     /** Returns the oldest claim, or null if there is none. */

@@ -121,7 +121,7 @@ final class JobWorld {
         }
 
         @Override
-        public void needsTokenAbove(long stored, long own) {
+        public void onLargerTokenNeeded(long stored, long own) {
             check(
                     !leadsGroup() || isSlotLate || !setup.skews().isEmpty(),
                     "the group outbids a leader that is on time");
@@ -273,7 +273,7 @@ final class JobWorld {
             if (how == Kind.LOSE_ANSWER && step instanceof Step.Replace write) {
                 replace(node, write.key(), write.expected(), write.next());
             }
-            node.kernel.storeFailed();
+            node.kernel.onStoreFailure();
         }
         readTokenAndTime(node);
     }
@@ -292,7 +292,7 @@ final class JobWorld {
 
     private void heartbeat(Node node) {
         Lock stored = (Lock) store.get(RowKey.LOCK);
-        Lock next = node.lock.heartbeat(stored);
+        Lock next = node.lock.createHeartbeatRow(stored);
         if (next != null) {
             replace(node, RowKey.LOCK, stored, next);
         }
@@ -334,7 +334,7 @@ final class JobWorld {
             outcome = commits && how == Kind.END_WORK ? Outcome.COMMITTED : failed;
         }
         node.work = null;
-        node.kernel.workEnded(outcome, Duration.ZERO);
+        node.kernel.onWorkEnded(outcome, Duration.ZERO);
         active = node;
         readTokenAndTime(node);
     }
