@@ -7,10 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/**
- * A minimal node of a cluster in which only the leader appends to a shared file. A fencing guard rejects the writes of
- * a leader that has been replaced.
- */
+/** A cluster node that appends to a shared file while it leads. The guard rejects writes of a replaced leader. */
 public final class Worker {
     public static void main(String[] args) throws Exception {
         int self = Integer.parseInt(args[0]);
@@ -29,15 +26,11 @@ public final class Worker {
                 .build()
                 .start();
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
+        StandardOpenOption[] append = {StandardOpenOption.CREATE, StandardOpenOption.APPEND};
         while (true) {
             try {
                 election.runIfLeader(token -> guard.run(
-                        token,
-                        () -> Files.writeString(
-                                shared.resolve("work.txt"),
-                                token + " " + self + "\n",
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.APPEND)));
+                        token, () -> Files.writeString(shared.resolve("work.txt"), token + " " + self + "\n", append)));
             } catch (NotLeaderException | StaleTokenException e) {
                 // Another node is the leader and does the work.
             }
