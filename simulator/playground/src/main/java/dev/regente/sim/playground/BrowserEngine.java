@@ -17,11 +17,11 @@ import org.teavm.jso.JSObject;
 
 /**
  * The simulator in a browser. Compiled to JavaScript, it creates the object {@code regenteEngine} with the functions
- * {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code speed}. Each takes a text and returns
- * JSON, on errors {@code {"problem": ...}}.
+ * {@code open}, {@code act}, {@code describe}, {@code fingerprint} and {@code speed}. Each function takes a string and
+ * returns JSON. If it fails, it returns {@code {"problem": ...}}.
  */
 public final class BrowserEngine {
-    private static final long HEARTBEAT = 100_000_000;
+    private static final long HEARTBEAT_NANOS = 100_000_000;
 
     private BrowserEngine() {}
 
@@ -29,26 +29,26 @@ public final class BrowserEngine {
     @JSFunctor
     public interface JsFunction extends JSObject {
         /** Handles a request, usually JSON, and returns a JSON response. */
-        String to(String text);
+        String apply(String text);
     }
 
     /** Creates the JavaScript object. */
     public static void main(String[] args) {
         RunSession session =
-                new RunSession(null, (run, answer) -> fileName(run.scenario().name()));
-        export(
-                catchingErrors(session::open),
-                catchingErrors(session::act),
-                catchingErrors(RunSession::describe),
-                catchingErrors(BrowserEngine::fingerprint),
-                catchingErrors(BrowserEngine::speed));
+                new RunSession(null, (run, answer) -> toFileName(run.scenario().name()));
+        exportFunctions(
+                wrapErrorsAsJson(session::open),
+                wrapErrorsAsJson(session::act),
+                wrapErrorsAsJson(RunSession::describe),
+                wrapErrorsAsJson(BrowserEngine::computeFingerprint),
+                wrapErrorsAsJson(BrowserEngine::measureSpeed));
     }
 
     @JSBody(
             params = {"open", "act", "describe", "fingerprint", "speed"},
             script = "globalThis.regenteEngine = {open: open, act: act, describe: describe, fingerprint: fingerprint,"
                     + " speed: speed};")
-    private static native void export(
+    private static native void exportFunctions(
             JsFunction open, JsFunction act, JsFunction describe, JsFunction fingerprint, JsFunction speed);
 
     /** Returns the same file name as {@code PlainText.fileName}, computed by the browser's own functions. */
@@ -56,10 +56,10 @@ public final class BrowserEngine {
             params = "name",
             script = "return (name.normalize('NFD').replace(/\\p{M}+/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-')"
                     + ".replace(/^-|-$/g, '') || 'run') + '.run';")
-    private static native String fileName(String name);
+    private static native String toFileName(String name);
 
-    /** Returns the fingerprint of a complete run of this scenario. */
-    private static String fingerprint(String yaml) {
+    /** Runs the scenario to its end and returns the fingerprint (a hash of all events) as JSON. */
+    private static String computeFingerprint(String yaml) {
         return new JsonLine()
                 .with(
                         "fingerprint",
@@ -70,19 +70,19 @@ public final class BrowserEngine {
     }
 
     /**
-     * Simulates heartbeats of this many nodes for two seconds, as {@code sim bench} does, and returns the number of
-     * {@code events} and the {@code nanos} that they took.
+     * Measures the speed of the simulator as {@code sim bench} does, by simulating heartbeats among the given number of
+     * nodes for two seconds of real time. Returns JSON with the number of {@code events} and the elapsed {@code nanos}.
      */
-    private static String speed(String nodes) {
+    private static String measureSpeed(String nodes) {
         Conditions calm = Conditions.calm(Integer.parseInt(nodes));
-        Program heartbeats = HeartbeatSystem.program(calm.nodes().get(0), HEARTBEAT);
+        Program heartbeats = HeartbeatSystem.program(calm.nodes().get(0), HEARTBEAT_NANOS);
         Simulation simulation = new Simulation(calm, heartbeats, Choices.unrecorded(1)).eventLimit(Long.MAX_VALUE);
         long start = System.nanoTime();
         long nanos = 0;
         while (nanos < 2_000_000_000L) {
             long end = simulation.events() + 50_000;
             while (simulation.events() < end && simulation.step(Long.MAX_VALUE)) {
-                // each step is one event
+                // Each call of step() executes one event.
             }
             nanos = System.nanoTime() - start;
         }
@@ -93,7 +93,7 @@ public final class BrowserEngine {
     }
 
     /** Returns a function that answers {@code {"problem": ...}} instead of throwing an exception. */
-    private static JsFunction catchingErrors(UnaryOperator<String> answer) {
+    private static JsFunction wrapErrorsAsJson(UnaryOperator<String> answer) {
         return text -> {
             try {
                 return answer.apply(text);

@@ -19,23 +19,28 @@ import org.teavm.tooling.builder.InProcessBuildStrategy;
 import org.teavm.vm.TeaVMOptimizationLevel;
 
 /**
- * Compiles {@link BrowserEngine} and the classes that it needs to JavaScript. Part of the build; does nothing if the
- * script was compiled from the same classes.
+ * Compiles {@link BrowserEngine} and the classes that it needs to JavaScript. The build runs this class. It does
+ * nothing if the existing script was compiled from the same classes.
  */
 final class EngineCompiler {
     private EngineCompiler() {}
 
-    /** Arguments: the script to write, and the file that keeps the checksum of the classes it was compiled from. */
+    /**
+     * Compiles the script if it is out of date.
+     *
+     * @param args the path of the script to write, and the path of the file that stores the checksum of the classes
+     *     from which the script was compiled
+     */
     public static void main(String[] args) throws IOException, BuildException {
         Path script = Path.of(args[0]);
         Path checksumFile = Path.of(args[1]);
         List<String> classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
-        String checksum = Long.toHexString(checksum(classPath));
+        String checksum = Long.toHexString(computeChecksum(classPath));
         if (Files.exists(script)
                 && Files.exists(checksumFile)
                 && Files.readString(checksumFile).equals(checksum)) {
-            Files.setLastModifiedTime(
-                    script, FileTime.fromMillis(System.currentTimeMillis())); // or the launcher would build it again
+            // Touch the script, or the launcher would consider it out of date and start another build.
+            Files.setLastModifiedTime(script, FileTime.fromMillis(System.currentTimeMillis()));
             return;
         }
         Files.deleteIfExists(checksumFile);
@@ -72,8 +77,8 @@ final class EngineCompiler {
         return build.build().getProblems().getSevereProblems();
     }
 
-    /** Returns the checksum of all classes and services. */
-    private static long checksum(List<String> classPath) throws IOException {
+    /** Computes a checksum of all files on the class path, except JavaScript files. */
+    private static long computeChecksum(List<String> classPath) throws IOException {
         CRC32 all = new CRC32();
         for (String entry : classPath) {
             Path path = Path.of(entry);

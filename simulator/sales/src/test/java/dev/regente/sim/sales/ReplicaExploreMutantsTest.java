@@ -108,7 +108,7 @@ class ReplicaExploreMutantsTest {
     }
 
     private static SearchResult<SystemState> walk(Wrong wrong, boolean mistaken, Strategy strategy, long actions) {
-        Limits limits = Limits.standard().withThreads(1).withStates(actions).withDepth(DEPTH);
+        Limits limits = Limits.defaults().withThreads(1).withStates(actions).withDepth(DEPTH);
         return new RandomWalks<>(wrong.model(mistaken), strategy, wrong.seed(), limits, line -> {}).run();
     }
 
@@ -131,7 +131,7 @@ class ReplicaExploreMutantsTest {
         List<String> rows = new ArrayList<>();
         for (Wrong wrong : EnumSet.complementOf(EnumSet.of(Wrong.RESTART_ENDS_TERM))) {
             KernelModel model = wrong.model(true);
-            Limits limits = Limits.standard().withThreads(1).withStates(1_500_000);
+            Limits limits = Limits.defaults().withThreads(1).withStates(1_500_000);
             List<SearchResult<SystemState>> results = List.of(
                     new BreadthFirst<>(model, limits, false, line -> {}).run(),
                     walk(wrong, true, Strategy.PCT, 1_500_000),

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Explores the unmodified replica kernel in every order of events within bounds. */
 @Tag("slow")
 class ReplicaExploreTest {
-    private static final Limits LIMITS = Limits.standard().withThreads(2);
+    private static final Limits LIMITS = Limits.defaults().withThreads(2);
 
     private static KernelModel model(String bounds, boolean rejoins) {
         return ReplicaExplorable.open(Bounds.parse(bounds).or(new ReplicaExplorable().standard()), rejoins, 1);
@@ -47,7 +47,7 @@ class ReplicaExploreTest {
     void singleTermIsExploredCompletely(String network) {
         String bounds = "terms=1 values=1 crashes=0 network=" + network;
         SearchResult<SystemState> result = search(model(bounds, false), 1_000);
-        assertThat(result.complete()).as(result.stopped()).isTrue();
+        assertThat(result.isComplete()).as(result.stopped()).isTrue();
         assertThat(result.findings()).isEmpty();
     }
 
@@ -64,7 +64,7 @@ class ReplicaExploreTest {
         assertThat(shrunk.steps()).hasSizeLessThanOrEqualTo(12);
         ExploreFile file = ExploreFile.of("sales-replica", List.of(), model.bounds(), model, shrunk);
         ExploreFile.Replay<SystemState> again =
-                ExploreFile.parse(file.text()).replay(model(bounds, false), (step, state) -> {});
+                ExploreFile.parse(file.toText()).replay(model(bounds, false), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
         assertThat(again.finding().violation()).isEqualTo(shrunk.violation());
     }

@@ -10,8 +10,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim artifact}: packages a sweep so that others can reproduce it, or compares a repeated sweep with such a
- * package.
+ * {@code sim artifact}: packages a sweep (many runs of one scenario, with different settings and seeds) so that others
+ * can reproduce it, or compares a repeated sweep with such a package.
  */
 @Command(
         name = "artifact",
@@ -36,9 +36,9 @@ final class ArtifactCommand extends SimSubcommand {
             throw new IllegalArgumentException(
                     "use --out DIR to write an artifact, or --compare DIR to compare with one");
         }
-        List<Path> shards = MergeCommand.shards(inputs);
+        List<Path> shards = MergeCommand.findShards(inputs);
         Merge merge = Merge.of(shards);
-        warn(MergeCommand.warnings(merge));
+        printWarnings(MergeCommand.findWarnings(merge));
         Path folder = out != null ? out : shards.get(0).resolveSibling(".compared");
         if (out == null) {
             Artifact.delete(folder);
@@ -55,7 +55,7 @@ final class ArtifactCommand extends SimSubcommand {
 
     private int reportWritten(Merge merge) {
         if (merge.ranOnUncommittedCode()) {
-            warn(List.of(
+            printWarnings(List.of(
                     "the sweep ran on a build with uncommitted changes, so others cannot get this version; commit them,"
                             + " and run the sweep again"));
         }

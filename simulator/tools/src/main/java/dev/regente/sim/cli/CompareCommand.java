@@ -24,8 +24,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         header = "Compares two scenarios under the same seeds.",
-        description = "Runs two scenarios under the same seeds and prints their difference, pair by pair, with 95 %%"
-                + " intervals. The scenarios' expectations are ignored.")
+        description =
+                "Runs two scenarios with the same seeds and prints the mean difference of each metric, with its 95 %% confidence interval. The scenarios' expectations are ignored.")
 final class CompareCommand extends SimSubcommand {
     private static final long MAX_PAIRS = 1_000_000;
 
@@ -50,43 +50,46 @@ final class CompareCommand extends SimSubcommand {
             description = "A setting for B alone, like cluster.algorithm=list-ring; may be repeated.")
     private List<String> onlyB = new ArrayList<>();
 
-    @Option(names = "--csv", paramLabel = "FILE", description = "Write the summary here.")
+    @Option(names = "--csv", paramLabel = "FILE", description = "Write the summary to this file.")
     private Path csv;
 
-    @Option(names = "--jsonl", paramLabel = "FILE", description = "Write every pair here, one object a line.")
+    @Option(
+            names = "--jsonl",
+            paramLabel = "FILE",
+            description = "Write the results of each pair of runs to this file, as JSON Lines.")
     private Path jsonLines;
 
-    private Scenario scenario(String name, List<String> settings, List<String> more) throws IOException {
+    private Scenario loadScenario(String name, List<String> settings, List<String> more) throws IOException {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given = Stream.concat(settings.stream(), more.stream())
                 .map(ScenarioSetting::parse)
                 .toList();
         Scenario scenario = source.scenario(given);
-        warn(source.ignored(scenario, given));
+        printWarnings(source.findIgnoredSettings(scenario, given));
         return scenario;
     }
 
     @Override
     int run() throws IOException {
-        long[] range = seeds(seeds);
+        long[] range = parseSeedRange(seeds);
         long from = range[0];
         long to = range[1];
         if (to < from || to - from >= MAX_PAIRS) {
             throw new IllegalArgumentException(
                     "--seeds must be an ascending range of at most " + MAX_PAIRS + " seeds, not " + seeds);
         }
-        Scenario first = scenario(a, both, onlyA);
-        Scenario second = scenario(b, both, onlyB);
-        warn(first, second);
+        Scenario first = loadScenario(a, both, onlyA);
+        Scenario second = loadScenario(b, both, onlyB);
+        warnIfNotRepeatable(first, second);
         warnIfOrderingAddsLatency(first, second);
         if (Fairness.benefitsFromClosedConnections(first) && Fairness.waitsForTimeout(second)) {
-            warn(List.of(Fairness.warning("A", "B")));
+            printWarnings(List.of(Fairness.warning("A", "B")));
         } else if (Fairness.benefitsFromClosedConnections(second) && Fairness.waitsForTimeout(first)) {
-            warn(List.of(Fairness.warning("B", "A")));
+            printWarnings(List.of(Fairness.warning("B", "A")));
         }
         PairedComparison comparison;
         try (ProgressLine line = new ProgressLine(err())) {
-            comparison = PairedComparison.of(
+            comparison = PairedComparison.runPairs(
                     first,
                     second,
                     from,
@@ -95,7 +98,7 @@ final class CompareCommand extends SimSubcommand {
         }
         PrintWriter out = out();
         out.printf("%-28s %-30s %-30s %-30s %s%n", "metric (pairs)", "A", "B", "B - A", "correlation");
-        for (PairedComparison.Line line : comparison.lines()) {
+        for (PairedComparison.Line line : comparison.compareMetrics()) {
             out.printf(
                     Locale.ROOT,
                     "%-28s %-30s %-30s %-30s %s%n",
@@ -105,20 +108,21 @@ final class CompareCommand extends SimSubcommand {
                     line.difference(),
                     Double.isNaN(line.correlation()) ? "-" : String.format(Locale.ROOT, "%.2f", line.correlation()));
         }
-        warn(comparison.lines().stream()
+        printWarnings(comparison.compareMetrics().stream()
                 .filter(line -> line.pairs() < to - from + 1)
                 .map(line -> countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::a)
                         + " runs of A and "
                         + countRunsWithMetric(line.metric(), comparison, PairedComparison.Pair::b) + " of B have "
                         + line.metric()
-                        + ", of " + (to - from + 1) + " each" + (line.pairs() == 0 ? "" : ": the means are biased"))
+                        + ", of " + (to - from + 1) + " each"
+                        + (line.pairs() == 0 ? "" : ": the means are biased, because they leave out the other runs"))
                 .toList());
-        write(csv, comparison.summary()::csv, out);
-        write(jsonLines, comparison.rows()::jsonLines, out);
+        writeIfRequested(csv, comparison.toSummaryTable()::csv, out);
+        writeIfRequested(jsonLines, comparison.toRawTable()::jsonLines, out);
         return HELD;
     }
 
-    /** Returns how many runs of one scenario have this metric. */
+    /** Counts the runs of one scenario that produced a value for the metric. */
     private static long countRunsWithMetric(
             String metric, PairedComparison comparison, Function<PairedComparison.Pair, Map<String, Double>> side) {
         return comparison.pairs().stream()
@@ -126,7 +130,7 @@ final class CompareCommand extends SimSubcommand {
                 .count();
     }
 
-    private static void write(Path file, Supplier<String> text, PrintWriter out) throws IOException {
+    private static void writeIfRequested(Path file, Supplier<String> text, PrintWriter out) throws IOException {
         if (file != null) {
             Files.writeString(file, text.get());
             out.println("written: " + file);

@@ -8,16 +8,16 @@ import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.view.ExploredTrace;
 import dev.regente.sim.view.TraceFile;
 
-/** Converts counterexamples of the explorer to traces. */
+/** Converts counterexamples of the model checker ({@code sim explore}) to traces, which the viewer can show. */
 final class CounterexampleTraces {
     private CounterexampleTraces() {}
 
     /**
-     * Returns the target's model, which must be one that runs kernels.
+     * Returns the model of the target, after checking that the model executes kernels (the nodes' state machines).
      *
      * @throws IllegalArgumentException if the system has a bit-packed model, which has no kernels
      */
-    static KernelModel kernelModel(ExploreTarget target) {
+    static KernelModel requireKernelModel(ExploreTarget target) {
         if (target.model() instanceof KernelModel model) {
             return model;
         }
@@ -26,12 +26,12 @@ final class CounterexampleTraces {
     }
 
     /**
-     * Replays a counterexample file and returns a trace with this name.
+     * Replays a counterexample file and returns its events as a trace with the given name.
      *
-     * @throws IllegalArgumentException if the replay violates nothing
+     * @throws IllegalArgumentException if the replay does not violate any property
      */
-    static TraceFile trace(String name, ExploreTarget target, ExploreFile file) {
-        KernelModel model = kernelModel(target);
+    static TraceFile replayAsTrace(String name, ExploreTarget target, ExploreFile file) {
+        KernelModel model = requireKernelModel(target);
         ExploreFile.Replay<SystemState> replay = file.replay(model, (step, state) -> {});
         if (replay.finding() == null) {
             throw new IllegalArgumentException(String.join("; ", replay.differences()));

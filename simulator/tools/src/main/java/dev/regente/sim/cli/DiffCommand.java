@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
         header = "Shows where two recorded runs differ.",
         description =
                 "Compares two recorded runs by causal order: shows the first event at which they diverge, and the events that"
-                        + " only one of them has. Exit status 0 if they differ only in timing, 1 if not, 2 if the input is wrong.")
+                        + " only one of them has. Exit status 0 if they differ only in timing, 1 if their events differ, 2 if the input is wrong.")
 final class DiffCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "A", description = "A .run file.")
     private Path first;
@@ -43,8 +43,8 @@ final class DiffCommand extends SimSubcommand {
         if (show < 0) {
             throw new IllegalArgumentException("--show must be 0 or more, not " + show);
         }
-        RunFile one = load(first);
-        RunFile other = load(second);
+        RunFile one = loadRunFile(first);
+        RunFile other = loadRunFile(second);
         NodeLabels labels = NodeLabels.of(one.scenario());
         if (!labels.equals(NodeLabels.of(other.scenario()))) {
             throw new IllegalArgumentException(

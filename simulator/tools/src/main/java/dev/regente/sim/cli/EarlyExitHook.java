@@ -20,16 +20,16 @@ final class EarlyExitHook {
         try {
             Runtime.getRuntime().addShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the JVM was ending before the command started
+            // The JVM was already shutting down when the command started.
         }
     }
 
-    /** Removes the hook, as the command is complete. */
+    /** Removes the shutdown hook. Call this when the command has finished. */
     void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
         } catch (IllegalStateException e) {
-            // the JVM is ending and the hook runs
+            // The JVM is already shutting down, so the hook is running and cannot be removed.
         }
     }
 
@@ -42,12 +42,12 @@ final class EarlyExitHook {
             err.println("System.exit was called at " + exit.get()
                     + ", and there is no result; a kernel must not end the program");
             err.flush();
-            // The caller of exit has set the status, and only halt can change it. A sweep may lose its last rows, which
-            // are then run again.
+            // The caller of System.exit has already set the exit status, and only halt can override it. Halting may
+            // lose the last results of a sweep; those runs are repeated when the sweep is resumed.
             Runtime.getRuntime().halt(SimSubcommand.FAILED);
         }
         traces.stream()
-                .flatMap(trace -> KernelLine.in(trace).stream())
+                .flatMap(trace -> KernelLine.findInStackTrace(trace).stream())
                 .findFirst()
                 .ifPresent(line -> {
                     err.println("stopped while a kernel was at " + line);
@@ -55,7 +55,10 @@ final class EarlyExitHook {
                 });
     }
 
-    /** Returns the line that called {@code System.exit}; empty if a signal ended the JVM. */
+    /**
+     * Returns the source line that called {@code System.exit}, or empty if the stack trace has no such call, as after a
+     * signal.
+     */
     private static Optional<String> findExitCaller(StackTraceElement... trace) {
         for (int i = 0; i < trace.length; i++) {
             if (trace[i].getClassName().equals("java.lang.Runtime")
@@ -63,7 +66,7 @@ final class EarlyExitHook {
                 return Arrays.stream(trace, i, trace.length)
                         .filter(frame -> !frame.getClassName().startsWith("java."))
                         .findFirst()
-                        .map(KernelLine::text);
+                        .map(KernelLine::formatFrame);
             }
         }
         return Optional.empty();

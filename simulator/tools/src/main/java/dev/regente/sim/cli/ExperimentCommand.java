@@ -29,7 +29,8 @@ final class ExperimentCommand extends SimSubcommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the page here, and its tables and charts beside it; else to standard output.")
+            description =
+                    "Write the report to this file, and its tables and charts next to it (default: standard output).")
     private Path out;
 
     @Option(names = "--seed", description = "Random seed (${DEFAULT-VALUE}).", defaultValue = "1")
@@ -61,7 +62,7 @@ final class ExperimentCommand extends SimSubcommand {
                 attachments::put));
         String version = RunFile.thisProgram() == null ? "" : ", version " + RunFile.thisProgram();
         int heading = body.indexOf('\n') + 1;
-        String page = body.substring(0, heading) + "\nMade by `" + command() + "`" + version + ".\n"
+        String page = body.substring(0, heading) + "\nMade by `" + formatCommandLine() + "`" + version + ".\n"
                 + body.substring(heading);
         if (out == null) {
             text.print(page);
@@ -81,7 +82,7 @@ final class ExperimentCommand extends SimSubcommand {
         return HELD;
     }
 
-    private String command() {
+    private String formatCommandLine() {
         return "regente sim experiment " + name
                 + (seed == 1 ? "" : " --seed " + seed)
                 + (runs == null ? "" : " --runs " + runs)

@@ -59,7 +59,10 @@ final class ExploreCommand extends SimSubcommand {
             description = "Start from a moment of a recorded run instead of a scenario, like failing.run@14.2s.")
     private String from;
 
-    @Option(names = "--network", description = "multiset, set or fifo; see docs/simulator/finding-failures.md.")
+    @Option(
+            names = "--network",
+            description =
+                    "How the network orders messages: multiset, set or fifo; see docs/simulator/finding-failures.md.")
     private String network;
 
     @Option(names = "--without", paramLabel = "RULE", description = "Disable a protocol rule; may be repeated.")
@@ -78,7 +81,7 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--threads", description = "Number of threads (default: one for each core).")
     private int threads = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--depth", description = "Longest run, in actions.")
+    @Option(names = "--depth", description = "Maximum number of actions in a run.")
     private int depth = Integer.MAX_VALUE;
 
     @Option(names = "--states", description = "Stop after this many distinct states (random strategies: actions).")
@@ -90,7 +93,7 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (${DEFAULT-VALUE}).")
     private long seconds = 600;
 
-    @Option(names = "--all", description = "With bfs, continue after the depth of the first violation.")
+    @Option(names = "--all", description = "With bfs, keep searching deeper after the first violation has been found.")
     private boolean all;
 
     @Option(
@@ -107,7 +110,8 @@ final class ExploreCommand extends SimSubcommand {
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Write the shortest counterexample there as JSON lines, as sim run writes a run.")
+            description =
+                    "Write the shortest counterexample to this file as JSON Lines, in the trace format of sim run.")
     private Path trace;
 
     @Option(
@@ -128,10 +132,10 @@ final class ExploreCommand extends SimSubcommand {
         @Override
         public CommandSpec transform(CommandSpec command) {
             for (Bound bound : Bound.values()) {
-                command.addOption(OptionSpec.builder("--" + bound.word())
+                command.addOption(OptionSpec.builder("--" + bound.optionName())
                         .type(String.class)
                         .arity("1")
-                        .paramLabel(bound.form())
+                        .paramLabel(bound.valuePlaceholder())
                         .description(bound.description())
                         .build());
             }
@@ -147,11 +151,11 @@ final class ExploreCommand extends SimSubcommand {
         }
     }
 
-    private Bounds bounds() {
+    private Bounds parseBounds() {
         StringBuilder given = new StringBuilder(network == null ? "" : "network=" + network);
         for (Bound bound : Bound.values()) {
-            String value = option("--" + bound.word());
-            given.append(value == null ? "" : " " + bound.word() + "=" + value);
+            String value = optionValue("--" + bound.optionName());
+            given.append(value == null ? "" : " " + bound.optionName() + "=" + value);
         }
         without.forEach(rule -> given.append(" without=").append(rule));
         return Bounds.parse(given.toString());
@@ -168,20 +172,20 @@ final class ExploreCommand extends SimSubcommand {
         if (from != null && from.indexOf('@') < 1) {
             throw new IllegalArgumentException("--explore-from must look like failing.run@14.2s, not " + from);
         }
-        // checked now, not after hours of searching
+        // Check the output files now, so that an error does not appear only after hours of searching.
         ViewFiles.checkWritable("--json", json == null || json.equals("-") ? null : Path.of(json));
         ViewFiles.checkWritable(html, trace);
         Strategy order = Strategy.of(strategy);
-        Limits limits = limits(order);
-        ExploreTarget target = ExploreTarget.find(from == null ? name : from, bounds());
+        Limits limits = createLimits(order);
+        ExploreTarget target = ExploreTarget.find(from == null ? name : from, parseBounds());
         if (html != null || trace != null) {
-            CounterexampleTraces.kernelModel(target);
+            CounterexampleTraces.requireKernelModel(target);
         }
         return explore(target, target.model(), order, limits);
     }
 
-    private Limits limits(Strategy order) {
-        Limits limits = Limits.standard()
+    private Limits createLimits(Strategy order) {
+        Limits limits = Limits.defaults()
                 .withThreads(threads)
                 .withDepth(depth)
                 .withNanos(seconds * 1_000_000_000L)
@@ -192,7 +196,7 @@ final class ExploreCommand extends SimSubcommand {
     private <S> int explore(ExploreTarget target, Model<S> model, Strategy order, Limits limits) throws IOException {
         PrintWriter out = "-".equals(json) ? err() : out();
         SearchResult<S> result = search(model, order, limits);
-        print(target, result, order, out);
+        printResult(target, result, order, out);
         List<ExploreFile> found = new ArrayList<>();
         for (Finding<S> each : result.findings()) {
             Finding<S> shortest = order == Strategy.BFS ? each : PathShrinker.shrink(model, each, SHRINK_NANOS);
@@ -202,14 +206,14 @@ final class ExploreCommand extends SimSubcommand {
             }
             found.add(ExploreFile.of(target.name(), target.scenario(), target.bounds(), model, shortest));
         }
-        found.forEach(each -> save(target, each, out));
+        found.forEach(each -> saveAndPrintCounterexample(target, each, out));
         if (html != null || trace != null) {
             writeShortestCounterexample(target, found, out);
         }
         if (json != null) {
-            writeJson(json, report(target, result, order, found));
+            writeJson(json, createJsonReport(target, result, order, found));
         }
-        return !found.isEmpty() ? VIOLATED : requireComplete && !result.complete() ? INVALID_INPUT : HELD;
+        return !found.isEmpty() ? VIOLATED : requireComplete && !result.isComplete() ? INVALID_INPUT : HELD;
     }
 
     private <S> SearchResult<S> search(Model<S> model, Strategy order, Limits limits) {
@@ -220,7 +224,7 @@ final class ExploreCommand extends SimSubcommand {
         }
     }
 
-    private static void print(ExploreTarget target, SearchResult<?> result, Strategy order, PrintWriter out) {
+    private static void printResult(ExploreTarget target, SearchResult<?> result, Strategy order, PrintWriter out) {
         String within = target.bounds().text();
         out.printf(
                 Locale.ROOT,
@@ -231,15 +235,15 @@ final class ExploreCommand extends SimSubcommand {
                 result.distinct(),
                 result.depth(),
                 result.nanos() / 1e9,
-                result.perSecond());
-        if (target.model().beyondBounds() > 0) {
+                result.statesPerSecond());
+        if (target.model().skippedActionCount() > 0) {
             out.printf(
                     Locale.ROOT,
                     "at the bound: %,d kinds of steps were skipped because they exceed a bound%n",
-                    target.model().beyondBounds());
+                    target.model().skippedActionCount());
         }
         if (order == Strategy.BFS) {
-            // the maximum probability that two different states had the same hash
+            // This is an upper bound on the probability that two different states had the same hash.
             double collision = (double) result.distinct() * result.distinct() / 2 * StrictMath.pow(2, -64);
             out.printf(Locale.ROOT, "probability that a hash collision hid a state: %.1e%n", collision);
         }
@@ -252,7 +256,7 @@ final class ExploreCommand extends SimSubcommand {
                 .eventually()
                 .forEach(goal -> out.println("checked where a run ends: expect.eventually: " + goal.what()));
         coverage.unchecked().forEach(goal -> out.println("NOT CHECKED: " + goal));
-        if (!result.complete()) {
+        if (!result.isComplete()) {
             out.println("NOT COMPLETE: " + result.stopped()
                     + (result.left() > 0 ? ", " + result.left() + " states were not expanded" : ""));
         } else if (result.findings().isEmpty()) {
@@ -261,19 +265,19 @@ final class ExploreCommand extends SimSubcommand {
         }
     }
 
-    private void save(ExploreTarget target, ExploreFile file, PrintWriter out) {
-        Path path = failures.resolve(fileName(target, file));
+    private void saveAndPrintCounterexample(ExploreTarget target, ExploreFile file, PrintWriter out) {
+        Path path = failures.resolve(createFileName(target, file));
         boolean saved = trySave(() -> file.save(path));
         out.println("VIOLATED: " + file.violation());
         for (int i = 0; i < file.steps().size(); i++) {
             out.println("  " + (i + 1) + "  " + file.steps().get(i));
         }
         if (saved) {
-            out.println("replay it: " + launcherCommand(target.ownKernel(), "replay", path));
+            out.println("replay it: " + formatShellCommand(target.ownKernel(), "replay", path));
         }
     }
 
-    private static String fileName(ExploreTarget target, ExploreFile file) {
+    private static String createFileName(ExploreTarget target, ExploreFile file) {
         String property = file.property().replaceAll("[^A-Za-z0-9-]+", "-");
         String name = target.name().replaceAll("[^A-Za-z0-9-]+", "-");
         // Keep the end of a long path. The property name keeps counterexamples from overwriting each other.
@@ -289,20 +293,20 @@ final class ExploreCommand extends SimSubcommand {
             out.println("no counterexample was found, so no page or trace was written");
             return;
         }
-        ViewFiles.write(CounterexampleTraces.trace(target.name(), target, shortest.get()), html, trace);
+        ViewFiles.write(CounterexampleTraces.replayAsTrace(target.name(), target, shortest.get()), html, trace);
         out.println("look at it: " + (html == null ? trace : html));
     }
 
-    private static ObjectNode report(
+    private static ObjectNode createJsonReport(
             ExploreTarget target, SearchResult<?> result, Strategy order, List<ExploreFile> found) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         report.put("name", target.name());
         report.put("bounds", target.bounds().text());
-        report.put("strategy", order.word());
+        report.put("strategy", order.optionValue());
         report.put("generated", result.generated());
         report.put("distinct", result.distinct());
         report.put("depth", result.depth());
-        report.put("complete", result.complete());
+        report.put("complete", result.isComplete());
         report.put("stopped", result.stopped());
         report.putPOJO("unchecked", target.coverage().unchecked());
         report.putPOJO("unused", target.coverage().unused());

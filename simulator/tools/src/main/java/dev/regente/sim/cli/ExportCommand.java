@@ -47,18 +47,18 @@ final class ExportCommand extends SimSubcommand {
     @Option(names = "--out", paramLabel = "FILE", description = "Output file (default: standard output).")
     private Path out;
 
-    /** Returns the trace in the file or, for a recorded run, the trace of its replay. */
-    private TraceFile trace() throws IOException {
+    /** Reads the trace from the input file. If the file is a recorded run, replays the run to produce its trace. */
+    private TraceFile loadTrace() throws IOException {
         if (!file.getFileName().toString().endsWith(".run")) {
             return TraceFile.read(file);
         }
-        RunFile recorded = load(file);
+        RunFile recorded = loadRunFile(file);
         Path trace = Files.createTempFile("regente", ".jsonl");
         try {
             try (ViewFiles files = new ViewFiles(recorded.scenario(), null, trace)) {
                 Replay.Result again = Replay.of(new ScenarioRun(recorded.scenario()), recorded, files.watchers());
                 files.end(again.outcome());
-                warn(again.differences());
+                printWarnings(again.differences());
             }
             return TraceFile.read(trace);
         } finally {
@@ -69,7 +69,7 @@ final class ExportCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         long toNanos = to == null ? Long.MAX_VALUE : Units.nanos(to);
-        String text = new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).of(trace());
+        String text = new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).of(loadTrace());
         if (out == null) {
             out().print(text);
         } else {

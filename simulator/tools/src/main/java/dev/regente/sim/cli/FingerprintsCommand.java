@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         name = "fingerprints",
         header = "Prints the fingerprints of scenarios.",
         description =
-                "Prints the fingerprints of scenarios, for comparison after a change of the program or the Java version.")
+                "Prints a fingerprint (a hash of all events) of each scenario's run, for comparison after a change of the program or the Java version.")
 final class FingerprintsCommand extends SimSubcommand {
     /** The maximum virtual time for which each scenario runs. */
     private static final long MAX_NANOS = 10_000_000_000L;
@@ -34,29 +34,34 @@ final class FingerprintsCommand extends SimSubcommand {
                     + " (${DEFAULT-VALUE}).",
             split = ",",
             defaultValue = Fingerprint.INGREDIENTS + ",nkm")
-    private List<String> ingredients;
+    private List<String> hashedFields;
 
     @Override
     int run() throws IOException {
         PrintWriter out = out();
         for (String name : names.isEmpty() ? BundledScenarios.names() : names) {
-            out.println(line(name, ingredients));
+            out.println(formatLine(name, hashedFields));
             out.flush();
         }
         return HELD;
     }
 
-    /** Returns the name, the start of the scenario's digest, and one fingerprint per {@link Simulation#ingredients}. */
-    static String line(String name, List<String> ingredients) throws IOException {
+    /**
+     * Runs a scenario and returns its output line: the name, the first 16 digits of the scenario's digest, and the
+     * fingerprints of the run.
+     *
+     * @param hashedFields one string per fingerprint, whose letters select the fields of each event that are hashed
+     */
+    static String formatLine(String name, List<String> hashedFields) throws IOException {
         Scenario scenario = ScenarioSource.find(name).scenario();
         StringBuilder line = new StringBuilder(name).append(' ').append(scenario.digest(), 0, 16);
-        for (String letters : ingredients) {
-            line.append(' ').append(letters).append('=').append(fingerprint(scenario, letters));
+        for (String letters : hashedFields) {
+            line.append(' ').append(letters).append('=').append(computeFingerprint(scenario, letters));
         }
         return line.toString();
     }
 
-    private static Fingerprint fingerprint(Scenario scenario, String letters) {
+    private static Fingerprint computeFingerprint(Scenario scenario, String letters) {
         Simulation simulation = new ScenarioRun(scenario)
                 .prepare(Choices.unrecorded(scenario.seed()))
                 .ingredients(letters);

@@ -14,12 +14,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim merge}: merges the shard files of a sweep into one JSON Lines file and one CSV file. */
+/**
+ * {@code sim merge}: merges the results of a sweep (many runs of one scenario) into one JSON Lines file and one CSV
+ * file. A sweep can be split into parts, called shards, each of which writes its own file.
+ */
 @Command(
         name = "merge",
         header = "Merges the shards of a sweep.",
-        description = "Merges the shards of a sweep: one JSON Lines file and one CSV file, the same bytes for any"
-                + " number of shards. Exit status 2 if runs are missing or duplicated.")
+        description =
+                "Merges the shards of a sweep into one JSON Lines file and one CSV file, whose content does not depend on the number of shards. Exit status 2 if runs are missing or duplicated.")
 final class MergeCommand extends SimSubcommand {
     private static final String SHARD = ".*\\.\\d+-of-\\d+\\.shard";
 
@@ -29,20 +32,20 @@ final class MergeCommand extends SimSubcommand {
     @Option(
             names = "--out",
             paramLabel = "STEM",
-            description = "Write STEM.jsonl and STEM.csv; beside the first shard if left out.")
+            description = "Write STEM.jsonl and STEM.csv (default: next to the first shard).")
     private Path stem;
 
     @Override
     int run() throws IOException {
-        List<Path> shards = shards(inputs);
-        Path target = stem != null ? stem : shards.get(0).resolveSibling(stemOf(shards.get(0)));
+        List<Path> shards = findShards(inputs);
+        Path target = stem != null ? stem : shards.get(0).resolveSibling(stripShardSuffix(shards.get(0)));
         Merge merge = Merge.of(shards);
-        warn(warnings(merge));
-        write(merge, target, out());
+        printWarnings(findWarnings(merge));
+        writeResults(merge, target, out());
         return HELD;
     }
 
-    static List<String> warnings(Merge merge) {
+    static List<String> findWarnings(Merge merge) {
         return merge.hasSeveralPrograms()
                 ? List.of(
                         "the shards come from different builds of the program, whose results may differ; each row has its"
@@ -50,8 +53,8 @@ final class MergeCommand extends SimSubcommand {
                 : List.of();
     }
 
-    /** Returns the shards among these files and in these directories. */
-    static List<Path> shards(List<Path> inputs) throws IOException {
+    /** Returns the given shard files, and the shard files in the given directories. */
+    static List<Path> findShards(List<Path> inputs) throws IOException {
         List<Path> shards = new ArrayList<>();
         for (Path input : inputs) {
             if (Files.isDirectory(input)) {
@@ -73,7 +76,7 @@ final class MergeCommand extends SimSubcommand {
         try (Stream<Path> files = Files.list(directory)) {
             files.filter(file -> file.getFileName().toString().matches(SHARD))
                     .sorted()
-                    .forEach(file -> sweeps.computeIfAbsent(shardPattern(file), key -> new ArrayList<>())
+                    .forEach(file -> sweeps.computeIfAbsent(toShardPattern(file), key -> new ArrayList<>())
                             .add(file));
         }
         if (sweeps.isEmpty()) {
@@ -90,16 +93,16 @@ final class MergeCommand extends SimSubcommand {
     /**
      * Returns the file name with the shard number replaced by {@code *}. All shards of one sweep have the same pattern.
      */
-    private static String shardPattern(Path shard) {
+    private static String toShardPattern(Path shard) {
         return shard.getFileName().toString().replaceFirst("\\.\\d+-of-", ".*-of-");
     }
 
-    static String stemOf(Path shard) {
+    static String stripShardSuffix(Path shard) {
         return shard.getFileName().toString().replaceFirst("(\\.\\d+-of-\\d+)?\\.shard$", "");
     }
 
     /** Writes the rows as JSON Lines and as CSV, and prints a summary. */
-    static void write(Merge merge, Path stem, PrintWriter out) throws IOException {
+    static void writeResults(Merge merge, Path stem, PrintWriter out) throws IOException {
         Path rows = stem.resolveSibling(stem.getFileName() + ".jsonl");
         Path table = stem.resolveSibling(stem.getFileName() + ".csv");
         merge.jsonLines(rows);

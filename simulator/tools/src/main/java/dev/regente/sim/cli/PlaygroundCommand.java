@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "playground",
         header = "Writes the simulator as one web page that works offline.",
         description =
-                "Writes a page with the whole simulator in it: a browser opens it from the disk, without a network.")
+                "Writes one HTML file that contains the whole simulator. A browser can open it without a network.")
 final class PlaygroundCommand extends SimSubcommand {
     private static final Path DEFAULT_FILE = Path.of("playground.html");
 
@@ -31,7 +31,7 @@ final class PlaygroundCommand extends SimSubcommand {
     @Option(
             names = "--address",
             paramLabel = "URL",
-            description = "With --site: where it will be published. Previews and shared links need it.")
+            description = "With --site: the URL at which the site will be published, for previews and shared links.")
     private URI address;
 
     @Override

@@ -4,7 +4,10 @@ import java.io.PrintWriter;
 import java.util.function.Supplier;
 import picocli.CommandLine;
 
-/** Prints progress: on a terminal one line that is redrawn, elsewhere a new line every ten seconds. */
+/**
+ * Prints the progress of a long command. On a terminal it redraws a single line; otherwise it prints a new line every
+ * ten seconds.
+ */
 final class ProgressLine implements AutoCloseable {
     private static final long REDRAW_NANOS = 250_000_000L;
     private static final long LINE_NANOS = 10_000_000_000L;
@@ -18,7 +21,7 @@ final class ProgressLine implements AutoCloseable {
         this.out = out;
     }
 
-    /** Prints the text, unless the last one was printed a moment ago. */
+    /** Prints the text, or does nothing if the refresh interval has not passed since the previous update. */
     synchronized void show(Supplier<String> text) {
         long now = System.nanoTime();
         if (now - shownAt < (terminal ? REDRAW_NANOS : LINE_NANOS)) {

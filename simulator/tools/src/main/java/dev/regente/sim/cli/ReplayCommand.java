@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim replay}: repeats a recorded run or a counterexample, in full, step by step, or with one choice changed.
+ * {@code sim replay}: repeats a recorded run or a counterexample, in full, step by step, or with a different outcome
+ * for one random choice.
  */
 @Command(
         name = "replay",
@@ -60,8 +61,7 @@ final class ReplayCommand extends SimSubcommand {
             names = "--branch",
             paramLabel = "EVENT=CHOICE",
             description =
-                    "Make another choice at this event and continue at random: 812=1, or 812=link/1>2:1 where several were"
-                            + " made. May be repeated: each branches off from the one before.")
+                    "Change the random choice made at this event, and continue at random. Example: 812=1, or 812=link/1>2:1 if the event made several choices. May be repeated; each branch starts from the previous one.")
     private List<String> branches = new ArrayList<>();
 
     @Option(
@@ -93,12 +93,12 @@ final class ReplayCommand extends SimSubcommand {
             view.rejectFileOptions("leave out --step, --until and --branch, or replay the file that --branch writes");
             if (!recorded.moves().isEmpty()) {
                 throw new IllegalArgumentException("this run has manual steps; --step, --until and --branch work only"
-                        + " on automatic runs: branch this one in sim serve");
+                        + " on automatic runs: use sim serve to branch this run");
             }
-            return branches.isEmpty() ? replayStepwise(recorded, out) : branch(recorded, out);
+            return branches.isEmpty() ? replayStepwise(recorded, out) : replayWithChangedChoices(recorded, out);
         }
         AtomicReference<Replay.Result> replayed = new AtomicReference<>();
-        view.runAndRecord(recorded.scenario(), out, watchers -> {
+        view.runAndWriteFiles(recorded.scenario(), out, watchers -> {
             replayed.set(Replay.of(new ScenarioRun(recorded.scenario()), recorded, watchers));
             return replayed.get().outcome();
         });
@@ -124,30 +124,30 @@ final class ReplayCommand extends SimSubcommand {
             while (!reached && run.step()) {
                 reached = place.test(run);
                 if (!reached) {
-                    tail.accept(StepConsole.line(run));
+                    tail.accept(StepConsole.formatEvent(run));
                 }
             }
             tail.lines().forEach(out::println);
             if (reached) {
-                StepConsole.show(run, out);
+                StepConsole.printEvent(run, out);
             } else {
-                StepConsole.showEnd(run, out);
+                StepConsole.printFinalResults(run, out);
                 out.println(until + " is not reached: the run is over after event "
                         + run.last().index());
             }
         }
         if (step) {
             new StepConsole(run, new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())), out)
-                    .handleAll();
+                    .runCommandLoop();
         }
         choices.divergence()
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
-                .ifPresent(where -> out.println("replay differs from the recording: left the recording " + where + "; "
+                .ifPresent(where -> out.println("replay differs from the recording: it diverged " + where + "; "
                         + Replay.likelyCause(recorded)));
         return run.held() ? HELD : VIOLATED;
     }
 
-    private int branch(RunFile recorded, PrintWriter out) throws IOException {
+    private int replayWithChangedChoices(RunFile recorded, PrintWriter out) throws IOException {
         Scenario scenario = recorded.scenario();
         Choices.Recording choices = recorded.choices();
         ScenarioRun.Outcome outcome = null;
@@ -162,7 +162,7 @@ final class ReplayCommand extends SimSubcommand {
         Path to = target == null ? file.resolveSibling(name) : target;
         RunFiles.save(RunFile.of(new ScenarioRun(scenario), outcome), to);
         RunPrinter.print(outcome, out);
-        out.println("replay it: " + launcherCommand(scenario, "replay", to));
+        out.println("replay it: " + formatShellCommand(scenario, "replay", to));
         return outcome.held() ? HELD : VIOLATED;
     }
 
@@ -172,18 +172,18 @@ final class ReplayCommand extends SimSubcommand {
         ExploreTarget target = ExploreTarget.of(counterexample);
         if (view.wantsFiles()) {
             String name = file.getFileName().toString().replaceAll("\\.explore$", "");
-            view.write(CounterexampleTraces.trace(name, target, counterexample));
+            view.write(CounterexampleTraces.replayAsTrace(name, target, counterexample));
         }
         return replayCounterexample(counterexample, target.model(), out);
     }
 
-    /** Prints each step, and the lines of the state that it changed. */
+    /** Replays the counterexample, and prints each step together with the parts of the state that the step changed. */
     private static <S> int replayCounterexample(ExploreFile counterexample, Model<S> model, PrintWriter out) {
         List<String> before = new ArrayList<>();
         int[] number = {0};
         ExploreFile.Replay<S> replay = counterexample.replay(model, (step, state) -> {
             out.println(number[0]++ + "  " + step);
-            List<String> now = model.show(state);
+            List<String> now = model.describeState(state);
             now.stream().filter(line -> !before.contains(line)).forEach(line -> out.println("     " + line));
             before.clear();
             before.addAll(now);

@@ -41,12 +41,12 @@ final class RoundOptions {
         return steps || svg != null;
     }
 
-    Captions captions() {
+    Captions createCaptions() {
         return new Captions((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
     }
 
-    /** Rejects wrong options before the run. */
-    void check(Scenario scenario, boolean printsJson) {
+    /** Validates the options before the run starts, and throws {@link IllegalArgumentException} if one is invalid. */
+    void validate(Scenario scenario, boolean printsJson) {
         if (language != null && !language.matches("(en|pt)([-_][A-Za-z]+)?")) {
             throw new IllegalArgumentException("--lang must be en or pt, not \"" + language + "\"");
         }
@@ -55,8 +55,8 @@ final class RoundOptions {
         }
         if (range != null
                 && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?")
-                        || firstRound() < 1
-                        || lastRound() < firstRound())) {
+                        || parseFirstRound() < 1
+                        || parseLastRound() < parseFirstRound())) {
             throw new IllegalArgumentException(
                     "--rounds must be a range like 1..6, or one round, not \"" + range + "\"");
         }
@@ -74,22 +74,22 @@ final class RoundOptions {
         }
     }
 
-    private int firstRound() {
+    private int parseFirstRound() {
         return range == null ? 1 : Integer.parseInt(range.replaceAll("\\..*", ""));
     }
 
-    private int lastRound() {
+    private int parseLastRound() {
         return range == null ? Integer.MAX_VALUE : Integer.parseInt(range.replaceAll(".*\\.", ""));
     }
 
-    /** Prints the rounds if {@code --steps} was given, and returns whether it was. */
-    boolean printRounds(Rounds rounds, PrintWriter out) {
+    /** Prints the rounds if {@code --steps} was given. Returns true if that option was given. */
+    boolean printRoundsIfRequested(Rounds rounds, PrintWriter out) {
         if (steps) {
-            for (Round round : rounds.part(firstRound(), lastRound())) {
-                out.println(captions().heading(round));
-                captions().sentences(round).forEach(sentence -> out.println("  " + sentence));
+            for (Round round : rounds.part(parseFirstRound(), parseLastRound())) {
+                out.println(createCaptions().heading(round));
+                createCaptions().sentences(round).forEach(sentence -> out.println("  " + sentence));
             }
-            if (rounds.cutShort() && lastRound() > rounds.all().size()) {
+            if (rounds.cutShort() && parseLastRound() > rounds.all().size()) {
                 out.println("the run goes on after round " + rounds.all().size() + "; --trace shows all of it");
             }
         }
@@ -97,16 +97,17 @@ final class RoundOptions {
     }
 
     /** Writes the figure if {@code --svg} was given, and prints a hint if it has too many rounds for a slide. */
-    void writeFigure(Rounds rounds, PrintWriter err) throws IOException {
+    void writeFigureIfRequested(Rounds rounds, PrintWriter err) throws IOException {
         if (svg == null) {
             return;
         }
-        Files.writeString(svg, new Figure(rounds, captions(), nodes).of(firstRound(), lastRound()));
-        int count = rounds.part(firstRound(), lastRound()).size();
+        Files.writeString(svg, new Figure(rounds, createCaptions(), nodes).of(parseFirstRound(), parseLastRound()));
+        int count = rounds.part(parseFirstRound(), parseLastRound()).size();
         if (count > Figure.SLIDE_PANELS) {
             String cut = count > Figure.MAX_PANELS ? "only the first " + Figure.MAX_PANELS + " of " : "";
             err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds "
-                    + firstRound() + ".." + (firstRound() + Figure.SLIDE_PANELS - 1) + " (--steps lists the rounds)");
+                    + parseFirstRound() + ".." + (parseFirstRound() + Figure.SLIDE_PANELS - 1)
+                    + " (--steps lists the rounds)");
         }
     }
 }

@@ -58,12 +58,13 @@ final class RunPrinter {
         outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), labels, out));
         describeIneffectiveParts(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
-                .filter(missed -> missed.fault().atNanos() <= outcome.virtualNanos()) // later ones are named above
+                // Faults scheduled after the end of the run were already reported above.
+                .filter(missed -> missed.fault().atNanos() <= outcome.virtualNanos())
                 .forEach(missed ->
                         print.accept("did not happen: " + missed.fault().text() + "; " + missed.why()));
         outcome.findings().forEach(finding -> print.accept("found: " + finding));
         outcome.violations().forEach(violation -> print.accept("VIOLATED: " + violation));
-        print(outcome.expectations(), print);
+        printExpectations(outcome.expectations(), print);
         if (outcome.held()) {
             out.println("all held" + problem.map(text -> ", but " + text).orElse(""));
         }
@@ -96,11 +97,13 @@ final class RunPrinter {
         return parts.reduce((one, next) -> one + ", " + next).orElse("none");
     }
 
-    static void print(List<Expectations.Result> expectations, Consumer<String> print) {
+    static void printExpectations(List<Expectations.Result> expectations, Consumer<String> print) {
         expectations.forEach(each -> print.accept((each.held() ? "as expected: " : "NOT AS EXPECTED: ") + each.text()));
     }
 
-    /** Warns if a fault matches a message type that was never sent, which is mostly a typing error. */
+    /**
+     * Warns if a fault applies to a message type that was never sent, which usually means that the type is misspelled.
+     */
     private static void warnIfUnmatched(Fault fault, Traffic traffic, NodeLabels labels, PrintWriter out) {
         if (fault instanceof Fault.Match match && match.messages().type() != null) {
             String type = match.messages().type();

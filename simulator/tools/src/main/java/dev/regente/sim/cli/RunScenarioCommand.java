@@ -39,7 +39,10 @@ final class RunScenarioCommand extends SimSubcommand {
     @Mixin
     private ScenarioOptions changes = new ScenarioOptions();
 
-    @Option(names = "--json", paramLabel = "FILE", description = "Write the report here; - for standard output.")
+    @Option(
+            names = "--json",
+            paramLabel = "FILE",
+            description = "Write the report to this file as JSON; - for standard output.")
     private String json;
 
     @Mixin
@@ -66,21 +69,21 @@ final class RunScenarioCommand extends SimSubcommand {
 
     @Override
     int run() throws IOException {
-        Scenario scenario = changes.of(scenarioName, err());
+        Scenario scenario = changes.loadScenario(scenarioName, err());
         if (json != null && !json.equals("-") && Files.isDirectory(Path.of(json))) {
             throw new IllegalArgumentException("--json " + json + " is a directory; name a file");
         }
         PrintWriter out = out();
         ScenarioRun run = new ScenarioRun(scenario);
-        byRound.check(scenario, "-".equals(json));
-        warn(scenario);
+        byRound.validate(scenario, "-".equals(json));
+        warnIfNotRepeatable(scenario);
         warnIfOrderingAddsLatency(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         Timeline timeline = new Timeline(scenario);
         RoundRecorder rounds = byRound.isGiven() ? new RoundRecorder(scenario) : null;
         AnswerRecorder answers =
                 byRound.isGiven() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
-        ScenarioRun.Outcome outcome = view.runAndRecord(scenario, out, watchers -> {
+        ScenarioRun.Outcome outcome = view.runAndWriteFiles(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
             Stream.of(timeline, rounds, answers).filter(Objects::nonNull).forEach(all::add);
             return run.run(choices, all);
@@ -95,17 +98,17 @@ final class RunScenarioCommand extends SimSubcommand {
         }
         if (!"-".equals(json)) {
             RunPrinter.printHeader(outcome, out);
-            if (rounds == null || !byRound.printRounds(rounds.rounds(), out)) {
+            if (rounds == null || !byRound.printRoundsIfRequested(rounds.rounds(), out)) {
                 timeline.print(out);
             }
             RunPrinter.printMetrics(outcome, out);
             if (answer != null) {
-                byRound.captions().answer(answer).forEach(out::println);
+                byRound.createCaptions().answer(answer).forEach(out::println);
             }
             RunPrinter.printVerdict(outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::problem), out);
         }
         if (rounds != null) {
-            byRound.writeFigure(rounds.rounds(), err());
+            byRound.writeFigureIfRequested(rounds.rounds(), err());
         }
         if (record != null) {
             RunFiles.save(RunFile.of(run, outcome), record);
@@ -113,8 +116,8 @@ final class RunScenarioCommand extends SimSubcommand {
         Path file = record == null ? failures.resolve(GeneratedRun.fileName(outcome)) : record;
         if (!outcome.held() && (record != null || trySave(() -> RunFiles.save(RunFile.of(run, outcome), file)))) {
             Path kept = file.toAbsolutePath();
-            err().println("replay it: " + launcherCommand(scenario, "replay", kept));
-            err().println("shrink it: " + launcherCommand(scenario, "shrink", kept));
+            err().println("replay it: " + formatShellCommand(scenario, "replay", kept));
+            err().println("shrink it: " + formatShellCommand(scenario, "shrink", kept));
             err().flush();
         }
         return outcome.held() ? HELD : VIOLATED;

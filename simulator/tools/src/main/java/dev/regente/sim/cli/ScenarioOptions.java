@@ -22,23 +22,24 @@ final class ScenarioOptions {
             description = "Override a scenario setting, like cluster.safety=classic; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
-    /** Whether one of the options is given. */
+    /** Returns true if {@code --seed} or {@code --set} was given. */
     boolean isGiven() {
         return seed != null || !settings.isEmpty();
     }
 
     /**
-     * Returns the scenario of this file or name, with the options applied; prints notes and warnings to {@code err}.
+     * Loads a scenario by its file name or bundled name, and applies the options to it. Prints notes and warnings to
+     * {@code err}.
      *
-     * @param unused the keys that the command does not use, besides {@code sweep}
+     * @param unused the scenario keys that the command ignores, in addition to the key {@code sweep}
      */
-    Scenario of(String name, PrintWriter err, String... unused) throws IOException {
+    Scenario loadScenario(String name, PrintWriter err, String... unused) throws IOException {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given =
                 settings.stream().map(ScenarioSetting::parse).toList();
         Scenario scenario = source.scenario(given);
         source.files().notes().forEach(err::println);
-        source.ignored(scenario, given).forEach(each -> err.println("warning: " + each));
+        source.findIgnoredSettings(scenario, given).forEach(each -> err.println("warning: " + each));
         warnOfUnusedKeys(
                 scenario,
                 err,
@@ -47,8 +48,8 @@ final class ScenarioOptions {
     }
 
     /**
-     * Prints which of these keys the scenario sets although the command ignores them, so that nobody assumes that the
-     * verdict covers them.
+     * Prints a notice if the scenario sets any of the given keys, which the command ignores. Otherwise the user might
+     * assume that the result takes them into account.
      */
     static void warnOfUnusedKeys(Scenario scenario, PrintWriter err, List<String> keys) {
         List<String> given = ScenarioFormat.given(scenario, keys);

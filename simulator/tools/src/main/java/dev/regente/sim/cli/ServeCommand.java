@@ -26,7 +26,7 @@ final class ServeCommand extends SimSubcommand {
             description = "A scenario file, or a bundled scenario's name (${DEFAULT-VALUE}).")
     private String scenarioName;
 
-    @Option(names = "--port", defaultValue = "0", description = "The port on this machine; 0 takes a free one.")
+    @Option(names = "--port", defaultValue = "0", description = "The local port to listen on; 0 chooses a free port.")
     private int port;
 
     @Option(
@@ -47,9 +47,9 @@ final class ServeCommand extends SimSubcommand {
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException("--port " + port + " is invalid; use 0 to 65535");
         }
-        Scenario scenario = changes.of(scenarioName, err());
+        Scenario scenario = changes.loadScenario(scenarioName, err());
         PrintWriter printed = out();
-        // otherwise each response waits 40 ms for the acknowledgement of its header
+        // Without TCP_NODELAY, each response would wait 40 ms for the acknowledgement of its header.
         System.setProperty("sun.net.httpserver.nodelay", "true");
         try (LiveServer server = new LiveServer(scenario, Units.nanos(at), port, out)) {
             printed.println("open " + server.url());

@@ -35,20 +35,21 @@ final class ShrinkCommand extends SimSubcommand {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Where the shrunk run goes; FILE-shrunk.run if left out.")
+            description = "Output file for the shrunk run (default: FILE-shrunk.run).")
     private Path out;
 
     @Option(
             names = "--property",
             paramLabel = "NAME",
-            description = "The property that must stay broken (default: the only one, or the first that was violated).")
+            description =
+                    "The property that the shrunk run must still violate (default: the only one, or the first that was violated).")
     private String property;
 
     @Override
     int run() throws IOException {
         long timeLimitNanos = Units.nanos(time);
-        RunFile recorded = load(file);
-        Path target = out == null ? defaultOutput(file) : out;
+        RunFile recorded = loadRunFile(file);
+        Path target = out == null ? chooseDefaultOutputFile(file) : out;
         PrintWriter err = err();
         String broken = chooseProperty(recorded, property);
         long begun = System.nanoTime();
@@ -94,7 +95,7 @@ final class ShrinkCommand extends SimSubcommand {
         to.println("What led to it:");
         CausalHistory.of(result.shrunk(), result.property()).forEach(to::println);
         Timeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
-        to.println("replay it: " + launcherCommand(recorded.scenario(), "replay", target));
+        to.println("replay it: " + formatShellCommand(recorded.scenario(), "replay", target));
         return HELD;
     }
 
@@ -106,8 +107,11 @@ final class ShrinkCommand extends SimSubcommand {
         }
     }
 
-    /** Returns the default output file, next to the input; a shrunk run is replaced when it is shrunk again. */
-    static Path defaultOutput(Path file) {
+    /**
+     * Returns the default output file, which is next to the input file. If the input is already a shrunk run, returns
+     * the input file itself.
+     */
+    static Path chooseDefaultOutputFile(Path file) {
         String name = file.getFileName().toString().replaceAll("\\.run$", "");
         return file.resolveSibling(name.endsWith("-shrunk") ? name + ".run" : name + "-shrunk.run");
     }

@@ -12,7 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code sim}: runs and replays scenarios. Add it as a subcommand, or start it by {@link #main}. */
+/**
+ * {@code sim}: the root command of the simulator, whose subcommands run, replay and analyse scenarios. Add it to
+ * another picocli command as a subcommand, or start it with {@link #main}.
+ */
 @Command(
         name = "sim",
         description = "Simulates leader elections in virtual time, under faults.",
@@ -49,7 +52,7 @@ public class SimCommand implements Callable<Integer> {
         return SimSubcommand.INVALID_INPUT;
     }
 
-    /** Runs one command and ends the JVM with its exit status. */
+    /** Runs one command and exits the JVM with the command's exit status. */
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
     }
@@ -62,7 +65,7 @@ public class SimCommand implements Callable<Integer> {
         return RunScenarioCommand.runWithDefaults(name, out, err);
     }
 
-    /** Returns the command line of {@code sim}. */
+    /** Creates the picocli {@link CommandLine} for {@code sim}. */
     public static CommandLine commandLine() {
         return new CommandLine(new SimCommand()).setCaseInsensitiveEnumValuesAllowed(true);
     }

@@ -35,7 +35,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The base class of the commands of {@code sim}. */
+/**
+ * The base class of the subcommands of {@code sim}. It converts errors to exit statuses, and has helpers for output and
+ * for common arguments.
+ */
 @Command(mixinStandardHelpOptions = true)
 abstract class SimSubcommand implements Callable<Integer> {
     /** The exit status if all properties held. */
@@ -67,8 +70,8 @@ abstract class SimSubcommand implements Callable<Integer> {
     abstract int run() throws IOException;
 
     /**
-     * Runs the command. Prints one line and returns {@link #INVALID_INPUT} after a user error, or {@link #FAILED} after
-     * an internal error.
+     * Runs the command and returns its exit status. After a user error, prints a message and returns {@link
+     * #INVALID_INPUT}. After an internal error, prints a message and returns {@link #FAILED}.
      */
     @Override
     public final Integer call() {
@@ -76,17 +79,17 @@ abstract class SimSubcommand implements Callable<Integer> {
         try (NamedPrograms programs = NamedPrograms.open(kernels)) {
             try {
                 int status = HandlerWatch.call(this::run);
-                warn(programs.unused());
+                printWarnings(programs.describeUnusedPrograms());
                 return status;
             } finally {
-                warn(programs.warnings());
+                printWarnings(programs.warnings());
             }
         } catch (ScenarioException | IllegalArgumentException e) {
             err().println(PlainText.lines(String.valueOf(e.getMessage())));
         } catch (IOException e) {
-            err().println(PlainText.lines(describe(e)));
+            err().println(PlainText.lines(describeIoError(e)));
         } catch (UncheckedIOException e) {
-            err().println(PlainText.lines(describe(e.getCause())));
+            err().println(PlainText.lines(describeIoError(e.getCause())));
         } catch (HandlerWatch.NoReturn e) {
             err().println(e.getMessage());
             return FAILED;
@@ -95,7 +98,7 @@ abstract class SimSubcommand implements Callable<Integer> {
                             "out of memory, so there is no result; raise the limit, for example with REGENTE_JAVA_OPTS=-Xmx8g");
             return FAILED;
         } catch (Exception | Error e) {
-            err().println("internal error, so there is no result: " + withLocation(e));
+            err().println("internal error, so there is no result: " + describeWithLocation(e));
             return FAILED;
         } finally {
             watch.close();
@@ -112,29 +115,29 @@ abstract class SimSubcommand implements Callable<Integer> {
         return call();
     }
 
-    /** Standard output, which is flushed when the command ends. */
+    /** Returns the writer for standard output, which is flushed when the command ends. */
     final PrintWriter out() {
         return spec == null ? out : spec.commandLine().getOut();
     }
 
-    /** Standard error. */
+    /** Returns the writer for standard error. */
     final PrintWriter err() {
         return spec == null ? err : spec.commandLine().getErr();
     }
 
-    /** Returns the value of an option, or its default; null if there is none. */
-    final String option(String name) {
+    /** Returns the value of an option, its default value if it was not given, or null if it has neither. */
+    final String optionValue(String name) {
         return spec.findOption(name).getValue();
     }
 
     /** Describes an exception and the line that threw it, for error reports. */
-    private static String withLocation(Throwable thrown) {
+    private static String describeWithLocation(Throwable thrown) {
         StackTraceElement[] trace = thrown.getStackTrace();
         return thrown.toString().replaceAll("\\s+", " ") + (trace.length == 0 ? "" : " at " + trace[0]);
     }
 
     /** Prints each warning to standard error. Warnings do not change the exit status. */
-    final void warn(List<String> warnings) {
+    final void printWarnings(List<String> warnings) {
         warnings.forEach(each -> err().println("warning: " + each));
         err().flush();
     }
@@ -149,30 +152,37 @@ abstract class SimSubcommand implements Callable<Integer> {
                 .anyMatch(network -> !network.reorder()
                         && !network.latencies().stream().allMatch(Latency.Uniform.class::isInstance));
         if (delays) {
-            warn(List.of("messages that follow each other closely take longer than network.latency says, because a"
-                    + " link keeps their order; with network.reorder=true they do not"));
+            printWarnings(
+                    List.of("messages that follow each other closely take longer than network.latency says, because a"
+                            + " link keeps their order; with network.reorder=true they do not"));
         }
     }
 
-    /** Prints why runs of these scenarios may not be repeatable, if they use a user's own kernels. */
-    final void warn(Scenario... scenarios) {
-        warn(Stream.of(scenarios)
-                .flatMap(each -> OwnKernel.in(each).stream())
+    /** Warns if a scenario uses a user-written kernel whose byte code may make runs non-deterministic. */
+    final void warnIfNotRepeatable(Scenario... scenarios) {
+        printWarnings(Stream.of(scenarios)
+                .flatMap(each -> OwnKernel.findClass(each).stream())
                 .distinct()
-                .flatMap(kernel -> OwnKernel.warnings(kernel).stream())
+                .flatMap(kernel -> OwnKernel.findWarnings(kernel).stream())
                 .toList());
     }
 
-    /** Returns a command to copy from the screen, with the user's class path if the scenario uses the user's kernel. */
-    static String launcherCommand(Scenario scenario, String name, Path file) {
-        return launcherCommand(Algorithms.namesKernelClass(scenario.cluster()), name, file);
+    /**
+     * Returns a shell command that the user can paste to run {@code sim NAME FILE}. The command includes the user's
+     * class path if the scenario uses a user-written kernel.
+     */
+    static String formatShellCommand(Scenario scenario, String name, Path file) {
+        return formatShellCommand(Algorithms.namesKernelClass(scenario.cluster()), name, file);
     }
 
-    /** Returns a command to copy from the screen, with the user's class path if {@code ownKernel}. */
-    static String launcherCommand(boolean ownKernel, String name, Path file) {
+    /**
+     * Returns a shell command that the user can paste to run {@code sim NAME FILE}. The command includes the user's
+     * class path if {@code ownKernel} is true.
+     */
+    static String formatShellCommand(boolean ownKernel, String name, Path file) {
         String classes = ownKernel ? Objects.requireNonNullElse(System.getenv("REGENTE_CLASSPATH"), "") : "";
         return LauncherCommand.of(
-                toAbsoluteClassPath(classes), NamedPrograms.withOptions("sim", name, file.toString()));
+                toAbsoluteClassPath(classes), NamedPrograms.appendKernelOptions("sim", name, file.toString()));
     }
 
     /** Makes the paths of a class path absolute. */
@@ -196,20 +206,23 @@ abstract class SimSubcommand implements Callable<Integer> {
         void save() throws IOException;
     }
 
-    /** Saves a failing run. An error is only printed, because the exit status is that of the run. */
+    /**
+     * Saves a failing run and returns true on success. An I/O error is printed instead of thrown, so that the exit
+     * status still reports the result of the run.
+     */
     final boolean trySave(SaveAction run) {
         try {
             run.save();
             return true;
         } catch (IOException e) {
-            err().println("could not save the failing run: " + describe(e)
+            err().println("could not save the failing run: " + describeIoError(e)
                     + " (choose another directory with --failures)");
             return false;
         }
     }
 
-    /** Describes an I/O error together with its file. The JDK's own messages contain only one of the two. */
-    private static String describe(IOException e) {
+    /** Describes an I/O error with its cause and its file. The JDK's own messages often contain only one of the two. */
+    private static String describeIoError(IOException e) {
         if (e instanceof NoSuchFileException missing) {
             return "there is no file or directory " + missing.getFile();
         }
@@ -220,14 +233,14 @@ abstract class SimSubcommand implements Callable<Integer> {
     }
 
     /** Parses a range of seeds like {@code 0..999} into the first and the last seed. */
-    static long[] seeds(String range) {
+    static long[] parseSeedRange(String range) {
         if (!range.matches("\\d{1,18}\\.\\.\\d{1,18}")) {
             throw new IllegalArgumentException("--seeds must be a range like 0..999, not \"" + range + "\"");
         }
         return Stream.of(range.split("\\.\\.")).mapToLong(Long::parseLong).toArray();
     }
 
-    static RunFile load(Path file) throws IOException {
+    static RunFile loadRunFile(Path file) throws IOException {
         checkExists(file);
         return RunFiles.load(file);
     }

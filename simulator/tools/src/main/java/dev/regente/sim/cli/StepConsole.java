@@ -17,14 +17,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
-/** Steps through a run by commands from standard input, one on each line. */
+/** An interactive console for stepping through a run. It reads one command per line from standard input. */
 record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
     private static final String HELP =
             "enter = next event, n = next election, v = next violation or finding, s NODE = state of a node and what its last"
                     + " event changed, c = choices made at this event, q = quit";
 
-    /** Handles commands until the end of the input, or q. */
-    void handleAll() throws IOException {
+    /** Reads and executes commands until the input ends or the user enters {@code q}. */
+    void runCommandLoop() throws IOException {
         out.println(HELP);
         while (true) {
             out.print("> ");
@@ -34,12 +34,12 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
                 out.println();
                 return;
             }
-            handle(line.strip());
+            handleCommand(line.strip());
             out.flush();
         }
     }
 
-    private void handle(String command) {
+    private void handleCommand(String command) {
         switch (command.isEmpty() ? ' ' : command.charAt(0)) {
             case ' ' -> stepUntil(() -> true, "");
             case 'n' -> stepUntil(run::elects, "no more elections");
@@ -60,21 +60,21 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
             more = run.step();
         } while (more && !wanted.getAsBoolean());
         if (more) {
-            show(run, out);
+            printEvent(run, out);
         } else {
-            showEnd(run, out);
+            printFinalResults(run, out);
             out.println(none.isEmpty() || !run.broken().isEmpty() ? "the run is over" : none + ": the run is over");
         }
     }
 
     /** Prints the current event and its violations. */
-    static void show(Stepper run, PrintWriter out) {
-        out.println(line(run));
+    static void printEvent(Stepper run, PrintWriter out) {
+        out.println(formatEvent(run));
         run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
     }
 
-    /** Returns an event with its number. */
-    static String line(Stepper run) {
+    /** Formats the most recent event of the run, preceded by its number. */
+    static String formatEvent(Stepper run) {
         Occurrence event = run.last();
         return String.format(
                 Locale.ROOT,
@@ -84,9 +84,10 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
     }
 
     /** Prints the violations and expectations that are known only at the end of a run. */
-    static void showEnd(Stepper run, PrintWriter out) {
+    static void printFinalResults(Stepper run, PrintWriter out) {
         run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
-        RunPrinter.print(run.expectations(), line -> out.println(run.labels().text(line)));
+        RunPrinter.printExpectations(
+                run.expectations(), line -> out.println(run.labels().text(line)));
     }
 
     private void printChoices() {
@@ -108,8 +109,8 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
             return;
         }
 
-        Map<String, String> now = flatten(run.state(node));
-        Map<String, String> before = flatten(run.stateBefore(node));
+        Map<String, String> now = flattenState(run.state(node));
+        Map<String, String> before = flattenState(run.stateBefore(node));
         Map<String, String> change = FlatState.change(before, now);
         out.println("n" + number
                 + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
@@ -122,7 +123,7 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         });
     }
 
-    private Map<String, String> flatten(Map<String, Value> parts) {
+    private Map<String, String> flattenState(Map<String, Value> parts) {
         Map<String, String> flat = new TreeMap<>();
         parts.forEach((part, state) -> FlatState.of(state)
                 .forEach((path, value) -> flat.put(

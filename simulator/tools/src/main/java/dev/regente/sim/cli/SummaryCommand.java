@@ -21,13 +21,15 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim summary}: prints the statistics of a sweep for each point of its grid, and optionally draws a chart. */
+/**
+ * {@code sim summary}: prints the statistics of a sweep (many runs of one scenario) for each combination of parameter
+ * values, and optionally draws a chart.
+ */
 @Command(
         name = "summary",
         header = "Prints the statistics of a sweep.",
         description =
-                "Summarises the runs of a sweep for each point of its grid: means with 95 %% intervals, medians, high"
-                        + " percentiles; as CSV unless told otherwise.")
+                "Summarises the runs of a sweep for each combination of parameter values: means with 95 %% confidence intervals, medians and high percentiles. The default format is CSV.")
 final class SummaryCommand extends SimSubcommand {
     @Parameters(
             index = "0..*",
@@ -42,14 +44,14 @@ final class SummaryCommand extends SimSubcommand {
     @Option(
             names = "--where",
             paramLabel = "AXIS=VALUE",
-            description = "Only the points of the grid with this value, like network.loss=1%%; may be repeated.")
+            description = "Only the runs in which a parameter has this value, like network.loss=1%%; may be repeated.")
     private List<String> where = new ArrayList<>();
 
     @Option(
             names = "--name",
             paramLabel = "AXIS=VALUE=NAME",
             description =
-                    "What charts and tables call this value, like cluster.algorithm=raft-like=Raft; may be repeated.")
+                    "The label of a parameter value in charts and tables, like cluster.algorithm=raft-like=Raft; may be repeated.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -65,10 +67,12 @@ final class SummaryCommand extends SimSubcommand {
                     "Draw one metric, against the axis given with --x, or as a distribution with --cdf; needs --metric.")
     private Path svg;
 
-    @Option(names = "--x", paramLabel = "AXIS", description = "The axis of the chart, like network.loss.")
+    @Option(names = "--x", paramLabel = "AXIS", description = "The parameter on the chart's x axis, like network.loss.")
     private String axis;
 
-    @Option(names = "--cdf", description = "Draw the cumulative distribution, one line for each point of the grid.")
+    @Option(
+            names = "--cdf",
+            description = "Draw the cumulative distribution, with one curve for each combination of parameter values.")
     private boolean distribution;
 
     @Option(names = "--log", paramLabel = "AXES", defaultValue = "", description = "Logarithmic axes: x, y or xy.")
@@ -127,14 +131,15 @@ final class SummaryCommand extends SimSubcommand {
                         throw new IllegalArgumentException(
                                 "--format must be csv, jsonl, markdown or latex, not " + format);
                 });
-        warn(summary.incomplete(metrics));
+        printWarnings(summary.incomplete(metrics));
         if (svg != null) {
             Chart chart = distribution ? summary.distribution(metrics.get(0)) : summary.chart(metrics.get(0), axis);
             Files.writeString(
                     svg,
                     chart.logarithmic(logarithmic.contains("x"), logarithmic.contains("y"))
                             .svg());
-            err().println("written: " + svg); // standard output is the table
+            // This goes to standard error, because standard output contains the table.
+            err().println("written: " + svg);
         }
         return HELD;
     }

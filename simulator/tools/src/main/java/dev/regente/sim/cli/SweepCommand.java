@@ -22,13 +22,14 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim sweep}: runs a scenario over a grid of settings and a range of seeds, and resumes an interrupted sweep.
+ * {@code sim sweep}: runs a scenario once for each combination of parameter values and each seed in a range. An
+ * interrupted sweep resumes when the command is repeated.
  */
 @Command(
         name = "sweep",
         header = "Runs a scenario with many settings and seeds.",
         description =
-                "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. An interrupted sweep resumes when started again; with more seeds it runs only the new ones. Exit status 0 if all checks pass, 1 if not, 2 if the input is invalid.")
+                "Runs a scenario on all cores, once for each combination of parameter values and each seed in a range. An interrupted sweep resumes when started again; with more seeds it runs only the new ones. Exit status 0 if all checks pass, 1 if not, 2 if the input is invalid.")
 final class SweepCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;
@@ -42,7 +43,7 @@ final class SweepCommand extends SimSubcommand {
     @Option(
             names = "--vary",
             paramLabel = "KEY=V1,V2,...",
-            description = "An axis of the grid, instead of the scenario's grid; may be repeated.")
+            description = "A parameter to vary and its values, replacing those of the scenario; may be repeated.")
     private List<String> axes = new ArrayList<>();
 
     @Option(names = "--seeds", paramLabel = "A..B", description = "Override the scenario's range of seeds.")
@@ -55,7 +56,7 @@ final class SweepCommand extends SimSubcommand {
             defaultValue = "0/1")
     private String shard;
 
-    @Option(names = "--jobs", description = "How many runs at a time; as many as there are cores if left out.")
+    @Option(names = "--jobs", description = "Number of parallel runs (default: the number of cores).")
     private Integer jobs;
 
     @Option(names = "--out", paramLabel = "DIR", description = "Where results go (${DEFAULT-VALUE}).")
@@ -74,10 +75,10 @@ final class SweepCommand extends SimSubcommand {
             throw new IllegalArgumentException("--jobs must be from 1 to 1024, not " + parallelism);
         }
         ScenarioSource source = ScenarioSource.find(scenarioName);
-        List<ScenarioSetting> forAll = settingsForAll(source);
-        SweepPlan plan = new SweepPlan(source, forAll, grid(source, forAll));
+        List<ScenarioSetting> forAll = parseCommonSettings(source);
+        SweepPlan plan = new SweepPlan(source, forAll, parseSweepOptions(source, forAll));
         source.files().notes().forEach(err()::println);
-        warn(plan.warnings());
+        printWarnings(plan.warnings());
         warnIfOrderingAddsLatency(plan.scenario(0));
         ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
@@ -100,18 +101,19 @@ final class SweepCommand extends SimSubcommand {
                         end.done() - end.before(),
                         seconds,
                         end.before() == 0 ? "" : "; " + end.before() + " were in " + out + " already");
-        return finish(plan, part, file, end);
+        return mergeAndReport(plan, part, file, end);
     }
 
     /**
-     * Returns the settings given with {@code --set}. If the scenario's own grid is invalid and {@code --vary} replaces
-     * it, adds a setting that removes that grid.
+     * Returns the settings given with {@code --set}, which apply to all runs. If the scenario's {@code sweep} section
+     * is invalid and {@code --vary} replaces it, adds a setting that removes the section's parameters.
      */
-    private List<ScenarioSetting> settingsForAll(ScenarioSource source) {
+    private List<ScenarioSetting> parseCommonSettings(ScenarioSource source) {
         List<ScenarioSetting> all = new ArrayList<>();
         settings.forEach(each -> all.add(ScenarioSetting.parse(each)));
         try {
-            source.scenario(all); // a valid grid stays: it is part of the digest, which names the files
+            // A valid sweep section is kept, because it is part of the digest from which the file names are derived.
+            source.scenario(all);
         } catch (ScenarioException e) {
             YamlTree own = YamlTree.parse(source.name(), source.text()).get("sweep");
             if (axes.isEmpty() || own == null) {
@@ -126,12 +128,12 @@ final class SweepCommand extends SimSubcommand {
         return all;
     }
 
-    private int finish(SweepPlan plan, Shard part, Path file, SweepRunner.Progress end) throws IOException {
+    private int mergeAndReport(SweepPlan plan, Shard part, Path file, SweepRunner.Progress end) throws IOException {
         PrintWriter text = out();
         long failed = SweepRunner.failed(file);
         text.printf("%s: %d runs, %d failed%n", plan.name(), end.total(), failed);
         if (part.equals(Shard.WHOLE)) {
-            MergeCommand.write(Merge.of(List.of(file)), out.resolve(MergeCommand.stemOf(file)), text);
+            MergeCommand.writeResults(Merge.of(List.of(file)), out.resolve(MergeCommand.stripShardSuffix(file)), text);
         } else {
             text.println("shard " + part + " is in " + file + "; when all shards are done, run: "
                     + LauncherCommand.of("", "sim", "merge", out.toString()));
@@ -142,8 +144,11 @@ final class SweepCommand extends SimSubcommand {
         return failed == 0 ? HELD : VIOLATED;
     }
 
-    /** Returns the grid given on the command line, or null if the scenario's own grid applies. */
-    private Sweep grid(ScenarioSource source, List<ScenarioSetting> forAll) {
+    /**
+     * Returns the parameter values and seeds given with {@code --vary} and {@code --seeds}, or null if neither option
+     * was given and the scenario's own {@code sweep} section applies.
+     */
+    private Sweep parseSweepOptions(ScenarioSource source, List<ScenarioSetting> forAll) {
         if (axes.isEmpty() && seeds == null) {
             return null;
         }
@@ -156,7 +161,7 @@ final class SweepCommand extends SimSubcommand {
         long first = own.firstSeed();
         long last = own.lastSeed();
         if (seeds != null) {
-            long[] range = seeds(seeds);
+            long[] range = parseSeedRange(seeds);
             first = range[0];
             last = range[1];
         }

@@ -36,7 +36,8 @@ final class Timeline implements Checker {
     private final NodeLabels labels;
     private final List<Line> lines = new ArrayList<>();
     private final Set<NodeId> leaders = new TreeSet<>();
-    private final Map<NodeId, Long> leases = new TreeMap<>(); // the end of each lease, on the node's own clock
+    // When each node's lease expires, measured on that node's own clock.
+    private final Map<NodeId, Long> leases = new TreeMap<>();
     private List<List<NodeId>> groups;
     private int running;
     private int voters;
@@ -56,46 +57,47 @@ final class Timeline implements Checker {
         switch (o.kind()) {
             case CRASHED -> {
                 leaders.remove(o.node());
-                addLine(o, nodeName(o.node()) + " crashes");
+                addLine(o, formatNode(o.node()) + " crashes");
                 updateGroups(o, world);
             }
             case STARTED -> {
                 if (o.atNanos() > 0) {
-                    addLine(o, nodeName(o.node()) + " starts again");
+                    addLine(o, formatNode(o.node()) + " starts again");
                 }
                 updateGroups(o, world);
             }
-            case PAUSED -> addLine(o, nodeName(o.node()) + " is paused");
+            case PAUSED -> addLine(o, formatNode(o.node()) + " is paused");
             case RESUMED -> {
-                String leading = leads(o, o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
-                addLine(o, nodeName(o.node()) + " resumes" + leading);
+                String leading =
+                        isActiveLeader(o, o.node(), world) ? " and leads" + describeOtherLeaders(o, world) : "";
+                addLine(o, formatNode(o.node()) + " resumes" + leading);
             }
             case NETWORK -> updateGroups(o, world);
             case DISK -> {
                 if (o.detail().startsWith("disk returns")) {
-                    addLine(o, nodeName(o.node()) + ": " + o.detail());
+                    addLine(o, formatNode(o.node()) + ": " + o.detail());
                 }
             }
             default -> {}
         }
         List<Notice> notices = o.notices();
         for (int i = 0; i < notices.size(); i++) {
-            handle(o, notices.get(i), world);
+            onNotice(o, notices.get(i), world);
         }
     }
 
-    private void handle(Occurrence o, Notice notice, World world) {
+    private void onNotice(Occurrence o, Notice notice, World world) {
         if (notice instanceof ElectionNotice.LeadUntil until) {
             leases.put(o.node(), until.untilNanos());
         } else if (notice instanceof ElectionNotice.Elected && leaders.add(o.node())) {
-            addLine(o, nodeName(o.node()) + " leads" + describeOtherLeaders(o, world));
+            addLine(o, formatNode(o.node()) + " leads" + describeOtherLeaders(o, world));
         } else if (notice instanceof ElectionNotice.Revoked && leaders.remove(o.node())) {
-            addLine(o, nodeName(o.node()) + " steps down");
+            addLine(o, formatNode(o.node()) + " steps down");
         }
     }
 
-    /** Whether a node leads and can act as the leader: it is not paused, and its lease is valid. */
-    private boolean leads(Occurrence o, NodeId node, World world) {
+    /** Returns true if the node is a leader and can act as one: it is not paused, and its lease has not expired. */
+    private boolean isActiveLeader(Occurrence o, NodeId node, World world) {
         Long until = leases.get(node);
         return leaders.contains(node)
                 && !world.isPaused(node)
@@ -104,13 +106,13 @@ final class Timeline implements Checker {
 
     private String describeOtherLeaders(Occurrence o, World world) {
         List<String> others = leaders.stream()
-                .filter(each -> !each.equals(o.node()) && leads(o, each, world))
-                .map(this::nodeName)
+                .filter(each -> !each.equals(o.node()) && isActiveLeader(o, each, world))
+                .map(this::formatNode)
                 .toList();
         return others.isEmpty() ? "" : ", at the same time as " + String.join(" and ", others);
     }
 
-    private String nodeName(NodeId node) {
+    private String formatNode(NodeId node) {
         return "node " + labels.label(node);
     }
 
@@ -150,13 +152,13 @@ final class Timeline implements Checker {
                     o,
                     split
                             ? "the network splits: "
-                                    + now.stream().map(this::numbers).toList()
+                                    + now.stream().map(this::toNodeNumbers).toList()
                             : "the partition heals");
         }
         groups = now;
     }
 
-    private List<Integer> numbers(List<NodeId> nodes) {
+    private List<Integer> toNodeNumbers(List<NodeId> nodes) {
         return nodes.stream().map(labels::label).sorted().toList();
     }
 
@@ -172,7 +174,7 @@ final class Timeline implements Checker {
         }
     }
 
-    /** Explains why a recorded run ends without a leader; empty if there is one. */
+    /** Replays a recorded run and explains why it ends without a leader. Returns empty if it ends with a leader. */
     static Optional<String> explainMissingLeader(RunFile recorded) {
         Timeline timeline = new Timeline(recorded.scenario());
         Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(timeline));
@@ -181,7 +183,10 @@ final class Timeline implements Checker {
                 : Optional.empty();
     }
 
-    /** Explains which majority is missing; empty if there is one or none is needed. */
+    /**
+     * Explains why no majority can be formed. Returns an empty string if a majority is connected or the algorithm needs
+     * none.
+     */
     private String describeMissingMajority() {
         int needed = voters / 2 + 1;
         int largest = groups == null

@@ -30,7 +30,7 @@ final class TwinCommand extends SimSubcommand {
     @Option(
             names = "--handlers",
             paramLabel = "PERCENT",
-            description = "Which share of the events is handled twice, at most 50 (${DEFAULT-VALUE}).",
+            description = "Percentage of events that are handled twice, at most 50 (${DEFAULT-VALUE}).",
             defaultValue = "50")
     private double handlers;
 
@@ -50,12 +50,12 @@ final class TwinCommand extends SimSubcommand {
                 throw new IllegalArgumentException("--java " + java + " has no bin/java; name a JDK's directory");
             }
         }
-        DeterminismChecks checks = new DeterminismChecks(changes.of(scenarioName, err(), "expect"));
-        boolean same = printResult(checks.lint());
+        DeterminismChecks checks = new DeterminismChecks(changes.loadScenario(scenarioName, err(), "expect"));
+        boolean same = printResult(checks.scanByteCode());
         same &= printResult(checks.twin());
         same &= printResult(checks.handlers((int) Math.round(handlers * 10_000)));
         for (Path java : javas.isEmpty() ? List.of(Path.of(System.getProperty("java.home"))) : javas) {
-            same &= printResult(checks.hostile(java));
+            same &= printResult(checks.compareWithOtherJvm(java));
         }
         return same ? HELD : VIOLATED;
     }

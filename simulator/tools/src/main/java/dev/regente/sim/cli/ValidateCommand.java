@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim validate}: uses TLC to check that simulated runs are behaviours of a TLA+ model. */
+/** {@code sim validate}: uses the model checker TLC to check that simulated runs are behaviours of a TLA+ model. */
 @Command(
         name = "validate",
         header = "Checks runs against a TLA+ model.",
@@ -49,7 +49,7 @@ final class ValidateCommand extends SimSubcommand {
     @Option(
             names = "--mapping",
             paramLabel = "FILE",
-            description = "Your TLA+ module that maps events to steps of your model; without it, a shipped model.")
+            description = "Your TLA+ module that maps events to steps of your model(default: a bundled model).")
     private Path mappingFile;
 
     @Option(
@@ -67,33 +67,35 @@ final class ValidateCommand extends SimSubcommand {
         if (isRecorded && (seeds != null || changes.isGiven())) {
             throw new IllegalArgumentException(name + " is a recorded run; --seed, --seeds and --set need a scenario");
         }
-        RunFile recorded = isRecorded ? load(Path.of(name)) : null;
-        Scenario scenario = isRecorded ? recorded.scenario() : changes.of(name, err());
+        RunFile recorded = isRecorded ? loadRunFile(Path.of(name)) : null;
+        Scenario scenario = isRecorded ? recorded.scenario() : changes.loadScenario(name, err());
         Mapping mapping = mappingFile == null ? Mapping.of(scenario) : Mapping.read(mappingFile);
         Tlc tlc = Tlc.find(tlcJar);
-        warn(scenario);
+        warnIfNotRepeatable(scenario);
         Validation validation = new Validation(mapping);
         if (isRecorded) {
-            addRecorded(validation, recorded);
+            addRecordedRun(validation, recorded);
         } else {
-            addSeeds(validation, scenario);
+            addRunForEachSeed(validation, scenario);
         }
         if (!mapping.hasNext()) {
-            warn(List.of("the model has no action Next, so nothing checks that the mapping's steps are the model's"));
+            printWarnings(
+                    List.of(
+                            "the model has no action named Next, so TLC cannot check that the model allows the steps of the mapping"));
         }
         if (mappingFile != null && !mapping.comparesState()) {
-            warn(List.of(
+            printWarnings(List.of(
                     "the mapping never compares the kernel's state with the model's, so a wrong state is not noticed;"
                             + " let Matches read e.state"));
         }
         List<Validation.Verdict> verdicts;
         try (ProgressLine progress = new ProgressLine(err())) {
-            verdicts = check(validation, tlc, progress);
+            verdicts = runTlc(validation, tlc, progress);
         }
-        return report(mapping, verdicts, validation.extraSteps());
+        return printVerdicts(mapping, verdicts, validation.extraSteps());
     }
 
-    private void addRecorded(Validation validation, RunFile recorded) {
+    private void addRecordedRun(Validation validation, RunFile recorded) {
         validation.add(name, watcher -> {
             Replay.Result replayed = Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
             replayed.differences()
@@ -102,8 +104,8 @@ final class ValidateCommand extends SimSubcommand {
         });
     }
 
-    private void addSeeds(Validation validation, Scenario scenario) {
-        long[] range = seeds == null ? new long[] {scenario.seed(), scenario.seed()} : seeds(seeds);
+    private void addRunForEachSeed(Validation validation, Scenario scenario) {
+        long[] range = seeds == null ? new long[] {scenario.seed(), scenario.seed()} : parseSeedRange(seeds);
         if (range[1] < range[0]) {
             throw new IllegalArgumentException("--seeds must go from a smaller to a larger number, not " + seeds);
         }
@@ -114,7 +116,7 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
-    private List<Validation.Verdict> check(Validation validation, Tlc tlc, ProgressLine progress) throws IOException {
+    private List<Validation.Verdict> runTlc(Validation validation, Tlc tlc, ProgressLine progress) throws IOException {
         if (directory != null) {
             Files.createDirectories(directory);
             if (mappingFile != null
@@ -127,7 +129,8 @@ final class ValidateCommand extends SimSubcommand {
         CompletableFuture<Void> deleted = new CompletableFuture<>();
         Path temporary = Files.createTempDirectory("regente-tlc");
         try {
-            // after Ctrl-C, which ends TLC, the JVM waits until this thread has deleted the files
+            // Ctrl-C also stops TLC. This hook makes the JVM wait until the current thread has deleted the temporary
+            // files.
             Runtime.getRuntime().addShutdownHook(new Thread(() -> deleted.completeOnTimeout(null, 30, TimeUnit.SECONDS)
                     .join()));
             return validation.check(tlc, temporary, progress::show);
@@ -140,7 +143,7 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
-    private int report(Mapping mapping, List<Validation.Verdict> verdicts, String extraSteps) {
+    private int printVerdicts(Mapping mapping, List<Validation.Verdict> verdicts, String extraSteps) {
         PrintWriter out = out();
         int rejected = 0;
         int incomplete = 0;
@@ -179,7 +182,7 @@ final class ValidateCommand extends SimSubcommand {
                     .sum();
             out.printf(Locale.ROOT, "the fewest steps of the model that explain them: %,d%n", steps);
             if (steps == 0) {
-                warn(
+                printWarnings(
                         List.of(
                                 "the model matches the runs without taking a step, so the verdict says nothing about its steps;"
                                         + " does Matches compare the model with e.state, and does anything happen in the runs?"));

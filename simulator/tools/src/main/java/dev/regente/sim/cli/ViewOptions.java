@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** The options that write the page or the trace of a run, for all commands that run one. */
+/**
+ * The options {@code --html} and {@code --trace}, which write a run as an HTML page or as a trace. Shared by all
+ * commands that run a scenario.
+ */
 final class ViewOptions {
     private static final String PRINTED = "-";
 
@@ -39,18 +42,18 @@ final class ViewOptions {
         }
     }
 
-    /** Whether a page or a trace file is to be written. */
+    /** Returns true if the user requested an HTML page or a trace file. */
     boolean wantsFiles() {
         return html != null || (trace != null && !PRINTED.equals(trace));
     }
 
-    /** Writes an existing trace. */
+    /** Writes an existing trace to the requested HTML page and trace file. */
     void write(TraceFile shown) throws IOException {
         ViewFiles.write(shown, html, trace == null || PRINTED.equals(trace) ? null : Path.of(trace));
     }
 
     /** Executes a run, and writes the page and the trace that these options ask for. */
-    ScenarioRun.Outcome runAndRecord(
+    ScenarioRun.Outcome runAndWriteFiles(
             Scenario scenario, PrintWriter out, Function<List<Checker>, ScenarioRun.Outcome> run) throws IOException {
         boolean printed = PRINTED.equals(trace);
         Path file = trace == null || printed ? null : Path.of(trace);

@@ -14,7 +14,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code sim why}: shows how the probability of failure grew during a recorded run, and names the critical event. */
+/**
+ * {@code sim why}: shows how the probability of failure grew during a recorded run, and names the event at which it
+ * rose most.
+ */
 @Command(
         name = "why",
         header = "Finds the event that made a failure likely.",
@@ -28,10 +31,16 @@ final class WhyCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A .run file.")
     private Path file;
 
-    @Option(names = "--points", description = "Number of points of the run (${DEFAULT-VALUE}).", defaultValue = "20")
+    @Option(
+            names = "--points",
+            description = "Number of events at which the probability is estimated (${DEFAULT-VALUE}).",
+            defaultValue = "20")
     private int points;
 
-    @Option(names = "--runs", description = "Runs per point (${DEFAULT-VALUE}).", defaultValue = "50")
+    @Option(
+            names = "--runs",
+            description = "Number of random continuations from each of these events (${DEFAULT-VALUE}).",
+            defaultValue = "50")
     private int runs;
 
     @Option(
@@ -48,7 +57,7 @@ final class WhyCommand extends SimSubcommand {
         if (points < 2 || points > MAX || runs < 2 || runs > MAX) {
             throw new IllegalArgumentException("--points and --runs must be from 2 to " + MAX);
         }
-        RunFile recorded = load(file);
+        RunFile recorded = loadRunFile(file);
         String broken = chooseProperty(recorded, property);
         FailureCurve.Result curve;
         try (ProgressLine line = new ProgressLine(err())) {

@@ -1,2 +1,5 @@
-/** The command line of the simulator. Exit status: 0 all held, 1 something was violated, 2 wrong input. */
+/**
+ * The command line of the simulator. The exit status is 0 if all properties held, 1 if a property was violated, and 2
+ * if the input is invalid.
+ */
 package dev.regente.sim.cli;

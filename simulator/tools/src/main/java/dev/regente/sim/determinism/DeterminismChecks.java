@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks that a scenario is deterministic. */
+/** Checks that a scenario is deterministic, that is, that the same seed always produces the same run. */
 public record DeterminismChecks(Scenario scenario) {
     private static final int MAX_VIOLATIONS = 1_000;
 
@@ -25,11 +25,14 @@ public record DeterminismChecks(Scenario scenario) {
      * The result of a check.
      *
      * @param check the name of the check
-     * @param problems the differences, in sentences; empty if there were none
+     * @param problems a sentence for each problem that the check found; empty if it found none
      */
     public record Result(String check, List<String> problems) {}
 
-    /** Runs the scenario twice in this JVM and compares each event. */
+    /**
+     * Performs a twin run: runs the scenario twice in this JVM with the same seed, and compares the two runs event by
+     * event.
+     */
     public Result twin() {
         return new Result(
                 "twin run",
@@ -45,7 +48,7 @@ public record DeterminismChecks(Scenario scenario) {
     public Result handlers(int ppm) {
         Simulation simulation = new ScenarioRun(scenario)
                 .prepare(Choices.unrecorded(scenario.seed()))
-                .handlersTwice(ppm, program())
+                .handlersTwice(ppm, createProgram())
                 .violationLimit(MAX_VIOLATIONS);
         simulation.run(scenario.untilNanos());
         return new Result(
@@ -64,23 +67,23 @@ public record DeterminismChecks(Scenario scenario) {
      * @param javaHome the Java installation to use for the other JVM
      * @throws IOException if the other JVM cannot be started
      */
-    public Result hostile(Path javaHome) throws IOException {
+    public Result compareWithOtherJvm(Path javaHome) throws IOException {
         Optional<HostileTwin.Difference> found = new HostileTwin(javaHome).compare(scenario);
         return new Result(
                 "hostile JVM " + javaHome, found.stream().map(Object::toString).toList());
     }
 
-    private Program program() {
+    private Program createProgram() {
         return SystemUnderTest.named(scenario.system()).open(scenario).program();
     }
 
-    /** Checks the byte code of all kernels that run at the start. */
-    public Result lint() {
+    /** Scans the byte code of all kernels that run at the start for sources of non-determinism. */
+    public Result scanByteCode() {
         if (Algorithms.processName(scenario.cluster()).isPresent()) {
             return new Result("kernels' byte code (a program has none)", List.of());
         }
         Set<Class<?>> kernels = new LinkedHashSet<>();
-        Program program = program();
+        Program program = createProgram();
         for (NodeId node : scenario.cluster().ids()) {
             program.parts(node).forEach(part -> kernels.add(part.kernel().getClass()));
         }

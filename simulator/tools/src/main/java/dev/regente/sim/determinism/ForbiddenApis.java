@@ -14,7 +14,8 @@ final class ForbiddenApis {
     static final String THREADS =
             "do not use threads or locks: handlers run one at a time; publish a notice to reach other kernels";
     private static final String IO = "use host.persist for durable state, and host.explain for log output";
-    private static final String IDENTITY = "it differs from launch to launch: compare and order by content";
+    private static final String IDENTITY =
+            "identity hash codes differ from launch to launch: compare and order objects by their content";
     static final String ORDER = "its order differs from launch to launch: use TreeMap, TreeSet or a list";
     private static final String REFLECTION = "do not use reflection: its order and its results vary";
 
@@ -69,8 +70,8 @@ final class ForbiddenApis {
         return new Rule(Pattern.compile(owner), Pattern.compile(member), instead);
     }
 
-    /** Returns what to use instead of this method or field; empty if it is allowed. */
-    static Optional<String> adviceFor(String owner, String member) {
+    /** Returns advice on what to use instead of a method or field, or empty if kernels may use it. */
+    static Optional<String> findAdvice(String owner, String member) {
         for (Rule rule : RULES) {
             if (rule.owner().matcher(owner).matches()
                     && rule.member().matcher(member).matches()) {
@@ -80,7 +81,7 @@ final class ForbiddenApis {
         return Optional.empty();
     }
 
-    /** Whether this call creates a collection whose order differs between JVMs. */
+    /** Returns true if the call creates a collection whose iteration order can differ between JVMs. */
     static boolean createsHashCollection(String owner, String member, String descriptor) {
         return switch (owner) {
             case "java/util/HashMap",
@@ -98,8 +99,8 @@ final class ForbiddenApis {
         };
     }
 
-    /** Whether this call iterates over a set or a map of unknown class. */
-    static boolean iterates(String owner, String member) {
+    /** Returns true if the call iterates over a {@code Set} or {@code Map} whose implementation is unknown. */
+    static boolean isIterationCall(String owner, String member) {
         return switch (owner) {
             case "java/util/Set" -> member.matches("iterator|stream|forEach|toArray|toString");
             case "java/util/Map" -> member.matches("keySet|values|entrySet|forEach|replaceAll|toString");
@@ -107,8 +108,8 @@ final class ForbiddenApis {
         };
     }
 
-    /** Whether the value of a final field of this type is mutable. */
-    static boolean isMutable(String descriptor) {
+    /** Returns true if objects of the type are known to be mutable, so that even a final field can change. */
+    static boolean isMutableType(String descriptor) {
         return descriptor.matches(
                 "Ljava/util/(Array(List|Deque)|LinkedList|HashMap|HashSet|TreeMap|TreeSet|LinkedHash.*|PriorityQueue|BitSet|EnumMap|StringJoiner);"
                         + "|Ljava/util/concurrent/.*;|Ljava/lang/String(Builder|Buffer);|Ljava/util/Iterator;|Ljava/util/Random;");

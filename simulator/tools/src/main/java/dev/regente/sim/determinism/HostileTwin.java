@@ -20,9 +20,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs a scenario in this JVM and in a new one at the same time, and finds the first event that differs. The new JVM
- * differs in everything that must have no effect: identity hashes, the salt of {@code Set.of}, locale, time zone, heap,
- * number of cores, garbage collector and optionally the Java version.
+ * Runs a scenario in this JVM and in a new one at the same time, and finds the first event that differs. The new JVM is
+ * called hostile because it deliberately differs in everything that must not affect a run: identity hashes, the
+ * iteration order of {@code Set.of}, locale, time zone, heap, number of cores, garbage collector and optionally the
+ * Java version.
  */
 public record HostileTwin(Path javaHome) {
     private static final String ENDED = "(ended)";
@@ -33,7 +34,7 @@ public record HostileTwin(Path javaHome) {
      * @param index the number of the event
      * @param here the event in this JVM, with the state after it
      * @param there the event in the other JVM, with the state after it
-     * @param stream the label of the last choice in this JVM
+     * @param stream the label of the last random choice that was made in this JVM
      */
     public record Difference(long index, String here, String there, String stream) {
         @Override
@@ -48,7 +49,8 @@ public record HostileTwin(Path javaHome) {
      * The entry point of the second JVM. Reads a scenario from standard input and prints each event. The arguments are
      * the values of {@code --kernel}.
      */
-    @SuppressWarnings("try") // the scenario finds the programs while they are open
+    // The variable is unused, but the scenario can look up the programs only while they are open.
+    @SuppressWarnings("try")
     public static void main(String[] args) throws IOException {
         try (NamedPrograms programs = NamedPrograms.open(List.of(args))) {
             printEvents();
@@ -93,13 +95,14 @@ public record HostileTwin(Path javaHome) {
     /**
      * Runs the scenario in both JVMs.
      *
-     * @return the first difference, empty if the two are equal to the last bit
+     * @return the first event that differs, or empty if the two runs are identical
      * @throws IOException if the other JVM cannot be started or fails
      */
     public Optional<Difference> compare(Scenario scenario) throws IOException {
         Path errors = Files.createTempFile("regente-twin", ".err");
-        Process other =
-                new ProcessBuilder(command()).redirectError(errors.toFile()).start();
+        Process other = new ProcessBuilder(buildJavaCommand())
+                .redirectError(errors.toFile())
+                .start();
         try (BufferedReader events = other.inputReader(StandardCharsets.UTF_8)) {
             try (OutputStream in = other.getOutputStream()) {
                 in.write(ScenarioYaml.write(scenario).getBytes(StandardCharsets.UTF_8));
@@ -115,7 +118,8 @@ public record HostileTwin(Path javaHome) {
                 }
                 if (!here.equals(there)) {
                     String stream = simulation.choices().lastAsked();
-                    return Optional.of(new Difference(simulation.events(), event(here), event(there), stream));
+                    return Optional.of(new Difference(
+                            simulation.events(), stripFingerprint(here), stripFingerprint(there), stream));
                 }
             } while (!here.startsWith(ENDED));
             return Optional.empty();
@@ -128,11 +132,11 @@ public record HostileTwin(Path javaHome) {
         }
     }
 
-    private static String event(String line) {
+    private static String stripFingerprint(String line) {
         return line.substring(0, line.indexOf('\t'));
     }
 
-    private List<String> command() {
+    private List<String> buildJavaCommand() {
         List<String> command = new ArrayList<>(List.of(
                 javaHome.resolve("bin").resolve("java").toString(),
                 "-XX:+IgnoreUnrecognizedVMOptions",

@@ -36,15 +36,16 @@ public final class KernelLint {
 
     private final ClassLoader loader;
     private final Deque<String> waiting = new ArrayDeque<>();
-    private final Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
+    // The order of this set does not matter, because it is never iterated.
+    private final Set<String> seen = new HashSet<>();
     private final List<Finding> findings = new ArrayList<>();
     private final Map<String, HashCollections> hashes = new TreeMap<>();
     private final Map<String, byte[]> code = new TreeMap<>();
 
     /**
-     * Code that a kernel must not have.
+     * A place in the code that may make a kernel non-deterministic.
      *
-     * @param line in the source; 0 if the class file has no line numbers
+     * @param line the line in the source file, or 0 if it is unknown
      * @param what what the code does
      * @param instead what to do instead
      */
@@ -66,10 +67,13 @@ public final class KernelLint {
         this.loader = loader;
     }
 
-    /** Returns the findings in this class and in all its own classes that it uses, directly or not. */
+    /**
+     * Returns the findings in the kernel class and in all classes that it uses directly or indirectly, except those of
+     * the JDK and the kernel API.
+     */
     public static List<Finding> of(Class<?> kernel) {
         KernelLint lint = new KernelLint(kernel.getClassLoader());
-        lint.readAll(kernel);
+        lint.scanReachableClasses(kernel);
         lint.hashes.values().forEach(each -> {
             if (each.creationSite != null) {
                 for (Finding walk : each.iterations) {
@@ -85,11 +89,14 @@ public final class KernelLint {
         return List.copyOf(lint.findings);
     }
 
-    /** Returns a digest of this class and of all its own classes that it uses; the same on every machine. */
-    public static String digest(Class<?> kernel) {
+    /**
+     * Computes a digest of the byte code of the classes that {@link #of} scans. The digest is the same on every
+     * machine.
+     */
+    public static String computeDigest(Class<?> kernel) {
         KernelLint lint = new KernelLint(kernel.getClassLoader());
         try {
-            lint.readAll(kernel);
+            lint.scanReachableClasses(kernel);
         } catch (IllegalArgumentException e) {
             // ASM cannot read class files of a newer Java version, so the digest covers the classes read so far.
         }
@@ -98,30 +105,33 @@ public final class KernelLint {
         return Sha256.of(all.toByteArray());
     }
 
-    private void readAll(Class<?> kernel) {
-        visit(Type.getInternalName(kernel));
+    private void scanReachableClasses(Class<?> kernel) {
+        enqueueClass(Type.getInternalName(kernel));
         while (!waiting.isEmpty()) {
-            read(waiting.remove());
+            scanClass(waiting.remove());
         }
     }
 
-    private void visit(String type) {
+    private void enqueueClass(String type) {
         boolean foreign = type.startsWith("[")
                 || type.matches("(java|javax|jdk|sun|com/sun)/.*")
                 || type.startsWith(CONTRACT)
-                || isEngine(type);
+                || isEngineClass(type);
         if (!foreign && seen.add(type)) {
             waiting.add(type);
         }
     }
 
-    /** Whether a class belongs to the engine of the simulator; its kernels are checked like all others. */
-    private static boolean isEngine(String type) {
+    /**
+     * Returns true if the class belongs to the simulator's engine, which is not scanned. Test kernels in the engine's
+     * package are scanned like any other kernel.
+     */
+    private static boolean isEngineClass(String type) {
         return type.startsWith("dev/regente/sim/core/") && !type.contains("Test") && !type.contains("Toys");
     }
 
-    private void read(String type) {
-        try (InputStream in = open(type)) {
+    private void scanClass(String type) {
+        try (InputStream in = openClassFile(type)) {
             if (in != null) {
                 byte[] bytes = in.readAllBytes();
                 code.put(type, bytes);
@@ -132,7 +142,7 @@ public final class KernelLint {
         }
     }
 
-    private InputStream open(String type) {
+    private InputStream openClassFile(String type) {
         String file = type + ".class";
         return loader == null ? ClassLoader.getSystemResourceAsStream(file) : loader.getResourceAsStream(file);
     }
@@ -153,7 +163,7 @@ public final class KernelLint {
         public void visit(int version, int access, String name, String signature, String above, String[] interfaces) {
             isEnum = (access & Opcodes.ACC_ENUM) != 0;
             if (above != null) {
-                KernelLint.this.visit(above);
+                KernelLint.this.enqueueClass(above);
             }
         }
 
@@ -162,7 +172,7 @@ public final class KernelLint {
             boolean isStatic = (access & Opcodes.ACC_STATIC) != 0;
             boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
             if (isStatic
-                    && (!isFinal || ForbiddenApis.isMutable(descriptor))
+                    && (!isFinal || ForbiddenApis.isMutableType(descriptor))
                     && (access & Opcodes.ACC_SYNTHETIC) == 0) {
                 findings.add(new Finding(
                         className(), name, 0, STATIC_STATE, "make it a field of the kernel, saved by save()"));
@@ -215,7 +225,7 @@ public final class KernelLint {
 
             @Override
             public void visitTypeInsn(int opcode, String name) {
-                KernelLint.this.visit(name);
+                KernelLint.this.enqueueClass(name);
             }
 
             @Override
@@ -235,27 +245,27 @@ public final class KernelLint {
             }
 
             private void checkMemberUse(String owner, String name, String descriptor, int opcode) {
-                KernelLint.this.visit(owner);
+                KernelLint.this.enqueueClass(owner);
                 boolean isSuperCall = opcode == Opcodes.INVOKESPECIAL && owner.equals("java/lang/Object");
                 boolean isEnumInitializer = isEnum && name.equals("<clinit>");
                 if (!isSuperCall && !isEnumInitializer) {
-                    Optional<String> instead = ForbiddenApis.adviceFor(owner, name);
-                    instead.ifPresent(better -> addFinding(method, line, "uses " + displayName(owner, name), better));
+                    Optional<String> instead = ForbiddenApis.findAdvice(owner, name);
+                    instead.ifPresent(better -> addFinding(method, line, "uses " + formatMember(owner, name), better));
                 }
                 if (ForbiddenApis.createsHashCollection(owner, name, descriptor) && file.creationSite == null) {
-                    file.creationSite = displayName(owner, name) + " is used in line " + line;
+                    file.creationSite = formatMember(owner, name) + " is used in line " + line;
                 }
-                if (ForbiddenApis.iterates(owner, name)) {
+                if (ForbiddenApis.isIterationCall(owner, name)) {
                     file.iterations.add(new Finding(
                             className(),
                             method,
                             line,
-                            "iterates with " + displayName(owner, name),
+                            "iterates with " + formatMember(owner, name),
                             ForbiddenApis.ORDER));
                 }
             }
 
-            private String displayName(String owner, String name) {
+            private String formatMember(String owner, String name) {
                 String simple = owner.substring(owner.lastIndexOf('/') + 1).replace('$', '.');
                 return name.equals("<init>") ? "new " + simple : simple + "." + name;
             }

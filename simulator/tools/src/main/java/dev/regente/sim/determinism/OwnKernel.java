@@ -15,8 +15,11 @@ import java.util.function.Supplier;
 public final class OwnKernel {
     private OwnKernel() {}
 
-    /** Returns the class of the user's own kernel, if there is one and its constructor does not throw an exception. */
-    public static Optional<Class<?>> in(Scenario scenario) {
+    /**
+     * Returns the class of the user-written kernel in a scenario. Returns empty if the scenario has none, or if the
+     * kernel's constructor throws an exception.
+     */
+    public static Optional<Class<?>> findClass(Scenario scenario) {
         if (!Algorithms.namesKernelClass(scenario.cluster())) {
             return Optional.empty();
         }
@@ -37,11 +40,12 @@ public final class OwnKernel {
      * Returns warnings about byte code that may make runs non-deterministic. Commands always print them, because
      * results could be wrong: with a static field, for example, they depend on the number of parallel runs.
      */
-    public static List<String> warnings(Class<?> kernel) {
+    public static List<String> findWarnings(Class<?> kernel) {
         try {
             return KernelLint.of(kernel).stream().map(Object::toString).toList();
         } catch (IllegalArgumentException e) {
-            return List.of(); // ASM cannot read class files of this newer Java version
+            // ASM cannot read class files of a newer Java version.
+            return List.of();
         }
     }
 
@@ -50,8 +54,8 @@ public final class OwnKernel {
      * result would prove nothing.
      *
      * @param fresh a new kernel of the same node, which this method changes
-     * @param when the moment, such as "after the timer ROUND of n2"
-     * @throws ScenarioException with the names of the fields
+     * @param when describes when the state was saved, for the error message, such as "after the timer ROUND of n2"
+     * @throws ScenarioException if a field is not saved or restored; the message names the fields
      */
     public static void requireSaved(Kernel<?> kernel, Kernel<?> fresh, Supplier<String> when) {
         List<String> unsaved;
@@ -71,12 +75,12 @@ public final class OwnKernel {
     }
 
     /**
-     * Refuses a kernel that keeps state in a static field, which is part of no saved state.
+     * Rejects a kernel that keeps state in a static field, because static fields are never saved.
      *
-     * @throws ScenarioException with the name of the field
+     * @throws ScenarioException if there is such a field; the message names it
      */
     public static void requireNoStaticState(Class<?> kernel) {
-        for (String warning : warnings(kernel)) {
+        for (String warning : findWarnings(kernel)) {
             if (warning.contains(KernelLint.STATIC_STATE)) {
                 throw new ScenarioException(kernel.getName() + " cannot be explored: " + warning);
             }

@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores: restores a new kernel from
- * the saved state, and compares both field by field. Static and {@code transient} fields are not compared, nor are the
- * host and the setting.
+ * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores. It restores a new kernel from
+ * the saved state and compares the two kernels field by field. Static and {@code transient} fields are not compared,
+ * nor are references to the {@link Host} and the {@link Setting}.
  */
 public final class UnsavedFields {
     /** The objects that are being compared, tracked to stop the recursion at reference cycles. */
@@ -39,16 +39,17 @@ public final class UnsavedFields {
     private UnsavedFields() {}
 
     /**
-     * Returns the names of the fields that differ, like {@code votes} or {@code round.granted}; empty if none does.
+     * Returns the names of the fields that differ, like {@code votes} or {@code round.granted}. The list is empty if
+     * the whole state was restored.
      *
      * @param fresh a new kernel of the same node, which this method changes
      */
     public static List<String> of(Kernel<?> kernel, Kernel<?> fresh) {
         fresh.restore(kernel.save());
-        return new UnsavedFields().differences("", kernel, fresh);
+        return new UnsavedFields().findDifferences("", kernel, fresh);
     }
 
-    private List<String> differences(String path, Object one, Object other) {
+    private List<String> findDifferences(String path, Object one, Object other) {
         if (one == other || one instanceof Host || one instanceof Setting || inProgress.contains(one)) {
             return List.of();
         }
@@ -61,9 +62,9 @@ public final class UnsavedFields {
                 return isSameContent(one, other) ? List.of() : List.of(path);
             }
             List<String> found = new ArrayList<>();
-            for (Field field : fields(one.getClass())) {
+            for (Field field : findComparedFields(one.getClass())) {
                 String name = path.isEmpty() ? field.getName() : path + "." + field.getName();
-                found.addAll(differences(name, field.get(one), field.get(other)));
+                found.addAll(findDifferences(name, field.get(one), field.get(other)));
             }
             // A user's class may extend a JDK collection, whose fields cannot be read.
             boolean isCollection = one instanceof Collection || one instanceof Map;
@@ -75,12 +76,12 @@ public final class UnsavedFields {
         }
     }
 
-    /** Whether the fields of a class can be read; those of the JDK cannot. */
+    /** Returns true if reflection can read the fields of the class, which is not the case for JDK classes. */
     private static boolean hasReadableFields(Class<?> type) {
         return !type.isArray() && type.getModule().isOpen(type.getPackageName(), UnsavedFields.class.getModule());
     }
 
-    private static List<Field> fields(Class<?> type) {
+    private static List<Field> findComparedFields(Class<?> type) {
         List<Field> fields = new ArrayList<>();
         for (Class<?> each = type; hasReadableFields(each) && each != Object.class; each = each.getSuperclass()) {
             for (Field field : each.getDeclaredFields()) {
@@ -94,12 +95,12 @@ public final class UnsavedFields {
     }
 
     private boolean isSame(Object one, Object other) {
-        return differences("", one, other).isEmpty();
+        return findDifferences("", one, other).isEmpty();
     }
 
     private boolean isSameContent(Object one, Object other) {
-        List<?> items = items(one);
-        List<?> otherItems = items(other);
+        List<?> items = listItems(one);
+        List<?> otherItems = listItems(other);
         if (items != null && otherItems != null) {
             return items.size() == otherItems.size()
                     && (hasOrder(one) ? isSameInOrder(items, otherItems) : isSameInAnyOrder(items, otherItems));
@@ -113,14 +114,15 @@ public final class UnsavedFields {
                 || one instanceof OptionalDouble) {
             return false;
         }
-        // AtomicLong and Random have no equals; the bytes of a StringBuilder include its spare capacity
+        // AtomicLong and Random do not override equals, so their serialized forms are compared. A StringBuilder is
+        // compared as text, because its serialized form includes its unused capacity.
         return one instanceof CharSequence
                 ? one.toString().equals(other.toString())
-                : Arrays.equals(serialized(one), serialized(other));
+                : Arrays.equals(serialize(one), serialize(other));
     }
 
-    /** Returns what a container holds; null for other objects. */
-    private static List<?> items(Object container) {
+    /** Returns the elements of a collection, map, map entry, optional or array, or null for any other object. */
+    private static List<?> listItems(Object container) {
         if (container instanceof Collection<?> collection) {
             return new ArrayList<>(collection);
         } else if (container instanceof Map<?, ?> map) {
@@ -166,7 +168,7 @@ public final class UnsavedFields {
      * Returns the serialized form of an object. Objects that cannot be serialized, such as comparators, yield bytes
      * that do not depend on their content.
      */
-    private static byte[] serialized(Object object) {
+    private static byte[] serialize(Object object) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
             out.writeObject(object instanceof Serializable ? object : null);

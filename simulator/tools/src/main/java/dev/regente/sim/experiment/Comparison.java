@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** A table that compares theoretical values with values measured in the simulator, and records whether they agree. */
 final class Comparison {
-    /** The maximum distance, in standard errors, between a sampled mean and theory. */
+    /** The largest accepted distance, in standard errors, between a measured mean and its theoretical value. */
     private static final double MAX_STANDARD_ERRORS = 4;
 
     private final List<Row> rows = new ArrayList<>();
@@ -41,52 +41,53 @@ final class Comparison {
     }
 
     /** Starts a section for the following rows. */
-    void section(String title) {
+    void startSection(String title) {
         section = title;
     }
 
     /** Returns an object that adds rows for this algorithm and number of nodes. */
-    Subject of(String algorithm, int nodes) {
-        return new Subject(rows, section, algorithm, nodes);
+    RowWriter forAlgorithm(String algorithm, int nodes) {
+        return new RowWriter(rows, section, algorithm, nodes);
     }
 
     /** Adds rows for one algorithm and number of nodes. */
-    record Subject(List<Row> rows, String section, String algorithm, int nodes) {
+    record RowWriter(List<Row> rows, String section, String algorithm, int nodes) {
 
         /** Adds a row for an exact theoretical value, which the measurement must equal. */
-        void exact(String what, double theory, double measured) {
+        void addExact(String what, double theory, double measured) {
             boolean agrees = Math.abs(theory - measured) <= 1e-6 * Math.max(1, Math.abs(theory));
             add(what, theory, new Interval(measured, measured, measured), 1, agrees);
         }
 
-        void mean(String what, double theory, Sample sample) {
-            mean(what, theory, 0, sample);
+        void addMean(String what, double theory, Sample sample) {
+            addMean(what, theory, 0, sample);
         }
 
         /**
-         * Adds a measured mean. Its theoretical value is an estimate, too, with the standard error {@code theoryError}.
+         * Adds a row for a measured mean whose theoretical value is itself an estimate, with the standard error {@code
+         * theoryError}.
          */
-        void mean(String what, double theory, double theoryError, Sample sample) {
+        void addMean(String what, double theory, double theoryError, Sample sample) {
             double error = Math.hypot(sample.standardError(), theoryError);
             boolean agrees = Math.abs(sample.mean() - theory) <= MAX_STANDARD_ERRORS * error + 1e-9 * Math.abs(theory);
             add(what, theory, sample.meanInterval(), sample.size(), agrees);
         }
 
         /**
-         * Adds a row for a statistic such as a probability. It agrees if the theoretical value lies in the confidence
-         * interval, widened by the factor {@code times}.
+         * Adds a row for a statistic such as a probability. Theory and measurement agree if the theoretical value lies
+         * in the measured confidence interval, widened by the factor {@code times}.
          */
-        void within(double times, String what, double theory, Interval measured, int runs) {
+        void addStatistic(double times, String what, double theory, Interval measured, int runs) {
             double low = measured.estimate() - times * (measured.estimate() - measured.low());
             double high = measured.estimate() + times * (measured.high() - measured.estimate());
             add(what, theory, measured, runs, new Interval(measured.estimate(), low, high).contains(theory));
         }
 
         /**
-         * Adds a row for a theoretical approximation. It agrees if it lies outside the confidence interval by at most
-         * the fraction {@code share} of its value.
+         * Adds a row for a theoretical approximation. Theory and measurement agree if the approximation lies outside
+         * the measured confidence interval by at most the fraction {@code share} of its value.
          */
-        void near(double share, String what, double theory, Interval measured, int runs) {
+        void addApproximation(double share, String what, double theory, Interval measured, int runs) {
             double slack = share * theory;
             boolean agrees = theory >= measured.low() - slack && theory <= measured.high() + slack;
             add(what, theory, measured, runs, agrees);
@@ -101,11 +102,11 @@ final class Comparison {
         return rows;
     }
 
-    List<Row> differing() {
+    List<Row> findMismatches() {
         return rows.stream().filter(row -> !row.agrees()).toList();
     }
 
-    ResultTable table() {
+    ResultTable toTable() {
         ResultTable table = new ResultTable(
                 "section", "algorithm", "n", "what", "theory", "measured", "low", "high", "runs", "agrees");
         for (Row row : rows) {
@@ -125,22 +126,27 @@ final class Comparison {
         return table;
     }
 
-    /** Returns a line for each section, with its last row as an example, followed by the rows that differ. */
-    String markdown() {
+    /**
+     * Returns a Markdown table with one line per section, which shows the section's last row as an example. The rows in
+     * which theory and measurement disagree follow the table.
+     */
+    String toMarkdown() {
         Map<String, List<Row>> sections =
                 rows.stream().collect(Collectors.groupingBy(Row::section, LinkedHashMap::new, Collectors.toList()));
         ResultTable table = new ResultTable("section", "algorithms", "nodes", "rows", "for example");
         sections.forEach((title, section) -> table.row(
                 title,
                 section.stream().map(Row::algorithm).distinct().collect(Collectors.joining(", ")),
-                sizes(section),
+                formatClusterSizes(section),
                 section.size(),
                 section.get(section.size() - 1)));
         return table.markdown()
-                + differing().stream().map(row -> "\nDIFFERS: " + row + "\n").collect(Collectors.joining());
+                + findMismatches().stream()
+                        .map(row -> "\nDIFFERS: " + row + "\n")
+                        .collect(Collectors.joining());
     }
 
-    private static String sizes(List<Row> section) {
+    private static String formatClusterSizes(List<Row> section) {
         IntSummaryStatistics nodes = section.stream().mapToInt(Row::nodes).summaryStatistics();
         return nodes.getMin() == nodes.getMax() ? "" + nodes.getMin() : nodes.getMin() + " to " + nodes.getMax();
     }

@@ -29,7 +29,10 @@ import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
-/** Compares theory and simulation of failure detectors: frequency and duration of mistakes, and detection time. */
+/**
+ * Compares theory and simulation of failure detectors: how often they suspect a healthy node, for how long, and how
+ * quickly they detect a crash.
+ */
 record DetectorTheory(Comparison table, long seed, int runs) {
     private static final long ETA = 1_000 * MILLI;
     private static final double LOSS = 0.01;
@@ -37,28 +40,28 @@ record DetectorTheory(Comparison table, long seed, int runs) {
     private static final int BATCHES = 50;
 
     void compare() {
-        table.section("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
+        table.startSection("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");
         for (double bound : new double[] {1.05, 1.25, 1.5, 2.0, 2.05}) {
             compareNfdS(bound);
         }
-        table.section("Failure detector phi accrual: intervals normal, mean 100 ms, deviation 10 ms");
+        table.startSection("Failure detector phi accrual: intervals normal, mean 100 ms, deviation 10 ms");
         for (double phi : new double[] {0.5, 1, 2, 3, 5, 8, 10, 12}) {
             comparePhiAccrual(phi);
         }
         int[] sizes = {3, 5, 8, 16, 32, 64, 128, 256};
-        table.section("SWIM: one member crashed, nothing lost");
+        table.startSection("SWIM: one member crashed, nothing lost");
         for (int n : sizes) {
             compareSwim(n);
         }
-        table.section("Steady state: messages a period");
+        table.startSection("Steady state: messages a period");
         for (int n : sizes) {
             compareSteadyState(n);
         }
     }
 
-    private static Simulation simulation(
+    private static Simulation createSimulation(
             IdealCluster world, Function<Setting, Kernel<?>> kernel, int lossPpm, long seed) {
-        Scenario scenario = world.scenario();
+        Scenario scenario = world.toScenario();
         return new Simulation(
                 scenario.conditions().with(new Conditions.Network(world.latency(), lossPpm, 0, 0, 1, true)),
                 new PaperAlgorithm("detector", "detector", Map.of(), false, false, kernel).program(scenario),
@@ -66,7 +69,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
     }
 
     /** Records how often false suspicions occur and how long they last, in heartbeat periods. */
-    private static final class Mistakes implements Checker {
+    private static final class FalseSuspicionRecorder implements Checker {
         final Sample recurrences = new Sample();
         final Sample durations = new Sample();
         private final double[] wrong = new double[BATCHES];
@@ -74,7 +77,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         private double lastMistake = -1;
         private double since = -1;
 
-        Mistakes(double total) {
+        FalseSuspicionRecorder(double total) {
             batch = total / BATCHES;
         }
 
@@ -96,8 +99,8 @@ record DetectorTheory(Comparison table, long seed, int runs) {
             }
         }
 
-        /** The share of time without a wrong suspicion. */
-        Interval accuracy() {
+        /** Estimates the fraction of time during which no healthy node is suspected. */
+        Interval estimateAccuracy() {
             Sample shares = new Sample();
             for (double time : wrong) {
                 shares.add(1 - time / batch);
@@ -106,20 +109,26 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         }
     }
 
+    /**
+     * Compares the failure detector NFD-S (Chen, Toueg and Aguilera 2002) with its predicted quality of service.
+     *
+     * @param bound the maximum detection time, in heartbeat periods
+     */
     private void compareNfdS(double bound) {
         long heartbeats = 400L * runs;
         double delta = bound - 1;
-        Mistakes mistakes = new Mistakes(heartbeats);
+        FalseSuspicionRecorder mistakes = new FalseSuspicionRecorder(heartbeats);
         IdealCluster world =
-                IdealCluster.of("nfd-s", 2).times(new Latency.Exponential((long) (DELAY * ETA)), 3 * MILLI);
-        simulation(world, setting -> new NfdS(setting, ETA, Math.round(delta * ETA)), (int) (LOSS * 1e6), seed)
+                IdealCluster.of("nfd-s", 2).withTiming(new Latency.Exponential((long) (DELAY * ETA)), 3 * MILLI);
+        createSimulation(world, setting -> new NfdS(setting, ETA, Math.round(delta * ETA)), (int) (LOSS * 1e6), seed)
                 .watch(mistakes)
                 .run(heartbeats * ETA);
-        Theory.Quality quality = Theory.nfdS(1, delta, LOSS, x -> Math.exp(-x / DELAY));
+        Theory.Quality quality = Theory.computeNfdSQuality(1, delta, LOSS, x -> Math.exp(-x / DELAY));
         String what = "detection within " + bound + ": ";
-        table.of("nfd-s", 2).mean(what + "E[T_MR]", quality.recurrence(), mistakes.recurrences);
-        table.of("nfd-s", 2).mean(what + "E[T_M]", quality.duration(), mistakes.durations);
-        table.of("nfd-s", 2).within(2, what + "P_A", quality.accuracy(), mistakes.accuracy(), BATCHES);
+        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_MR]", quality.recurrence(), mistakes.recurrences);
+        table.forAlgorithm("nfd-s", 2).addMean(what + "E[T_M]", quality.duration(), mistakes.durations);
+        table.forAlgorithm("nfd-s", 2)
+                .addStatistic(2, what + "P_A", quality.accuracy(), mistakes.estimateAccuracy(), BATCHES);
     }
 
     private void comparePhiAccrual(double phi) {
@@ -134,7 +143,8 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                     .mapToLong(share -> (long) (normal.inverseCumulativeProbability(share) * MILLI))
                     .toArray();
             long end = MILLI + Arrays.stream(intervals).sum();
-            long settled = end / 2; // the window of the detector has enough intervals by then
+            // By the middle of the run, the detector's sliding window contains enough heartbeat intervals.
+            long settled = end / 2;
             long[] found = new long[2];
             Checker watch = (occurrence, world) -> {
                 boolean suspects = occurrence.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
@@ -145,7 +155,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                 }
             };
             double z = Theory.phiQuantile(phi);
-            simulation(IdealCluster.of("phi", 2), setting -> new PhiAccrual(setting, intervals, 1_000, z), 0, run)
+            createSimulation(IdealCluster.of("phi", 2), setting -> new PhiAccrual(setting, intervals, 1_000, z), 0, run)
                     .watch(watch)
                     .run(end + ETA);
             silence.add(found[0] / 1e6);
@@ -153,20 +163,21 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         }
         String at = "threshold " + phi + ": ";
         String wait = at + "ms from the last heartbeat to suspicion (within 0.5 %)";
-        table.of("phi-accrual", 2).near(0.005, wait, Theory.phiTimeout(100, 10, phi), silence.meanInterval(), times);
+        table.forAlgorithm("phi-accrual", 2)
+                .addApproximation(0.005, wait, Theory.phiTimeout(100, 10, phi), silence.meanInterval(), times);
         if (phi <= 3) {
             String what = at + "wrong suspicions a heartbeat (within 10 %: the window is a sample)";
             Interval wrong = new Proportion(suspicions, (long) times * count / 2).interval();
-            table.of("phi-accrual", 2).near(0.10, what, Math.pow(10, -phi), wrong, times);
+            table.forAlgorithm("phi-accrual", 2).addApproximation(0.10, what, Math.pow(10, -phi), wrong, times);
         }
     }
 
     /** Measures the number of periods until a node that is down from the start is suspected. */
     private void compareSwim(int n) {
-        IdealCluster world = IdealCluster.of("swim", n).down(List.of(n));
+        IdealCluster world = IdealCluster.of("swim", n).withDownNodes(List.of(n));
         Sample periods = new Sample();
         for (int i = 0; i < Math.max(50, Math.min(10 * runs, 40 * runs / n)); i++) {
-            Simulation run = simulation(world, setting -> new SwimProbe(setting, ETA), 0, seed + i);
+            Simulation run = createSimulation(world, setting -> new SwimProbe(setting, ETA), 0, seed + i);
             boolean found = false;
             while (!found && run.step(Long.MAX_VALUE / 2)) {
                 found = run.last().notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
@@ -174,19 +185,20 @@ record DetectorTheory(Comparison table, long seed, int runs) {
             periods.add((double) (1 + run.now() / ETA));
         }
         String what = "periods to the first suspicion, 1/(1-(1-1/(n-1))^(n-1))";
-        table.of("swim", n).mean(what, Theory.swimPeriods(n), periods);
+        table.forAlgorithm("swim", n).addMean(what, Theory.swimMeanDetectionPeriods(n), periods);
     }
 
     private void compareSteadyState(int n) {
         int periods = 10;
         Simulation everybody =
-                simulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
+                createSimulation(IdealCluster.of("all-to-all", n), setting -> new AllToAll(setting, ETA), 0, seed);
         everybody.run(periods * ETA + ETA / 2);
         double sent = everybody.traffic().byType().get("HEARTBEAT").sent();
-        table.of("all-to-all", n).exact("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
-        // counted from the third period on, because new connections send the first heartbeats
+        table.forAlgorithm("all-to-all", n).addExact("heartbeats a period, n(n-1)", n * (n - 1), sent / periods);
+        // Count from the third period on, because opening the connections causes additional heartbeats at the start.
         double beats = countMessages(n, 2 + periods) - countMessages(n, 2);
-        table.of("bully, classic", n).exact("messages a period, n-1: the leader's only", n - 1, beats / periods);
+        table.forAlgorithm("bully, classic", n)
+                .addExact("messages a period, n-1: the leader's only", n - 1, beats / periods);
     }
 
     private double countMessages(int nodes, int periods) {

@@ -12,21 +12,23 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A measurement in virtual time that writes a page of Markdown; equal settings give equal pages. Loaded by {@link
- * ServiceLoader}: list the class in {@code META-INF/services/dev.regente.sim.experiment.Experiment}.
+ * A measurement that runs in the simulator and produces a Markdown report. The same settings always produce the same
+ * report. Implementations are loaded by {@link ServiceLoader}: list the class in {@code
+ * META-INF/services/dev.regente.sim.experiment.Experiment}.
  */
 public interface Experiment {
 
-    /** The name for {@code sim experiment}, in lower case with hyphens. */
+    /** Returns the name by which {@code sim experiment} selects this experiment, in lower case with hyphens. */
     String name();
 
-    /** A description on one line. */
+    /** Returns a one-line description. */
     String summary();
 
     /**
      * Runs the experiment, which may take minutes.
      *
-     * @return Markdown that starts with a heading; the caller inserts the command below it
+     * @return the report in Markdown. It must start with a heading, below which the caller inserts the command line
+     *     that produced the report
      * @throws IllegalArgumentException if the settings are not valid; the message says what to change
      */
     String run(Settings settings);
@@ -37,11 +39,11 @@ public interface Experiment {
      * @param seed the seed of all random numbers
      * @param runs the number of repetitions; 0 for the default of the experiment
      * @param progress receives lines about the progress
-     * @param attachments receives the names and texts of files next to the page, such as tables and pictures. The page
-     *     may link to them, but the caller may ignore them
+     * @param attachments receives the name and content of each file that accompanies the report, such as a table or a
+     *     chart. The report may link to these files, but the caller need not save them
      */
     record Settings(long seed, int runs, Consumer<String> progress, BiConsumer<String, String> attachments) {
-        /** Returns the given number of runs, or else this default. */
+        /** Returns the number of runs that the user requested, or {@code standard} if the user requested none. */
         public int runsOr(int standard) {
             return runs == 0 ? standard : runs;
         }
@@ -50,8 +52,8 @@ public interface Experiment {
     /**
      * Runs a scenario once.
      *
-     * @param yaml the scenario
-     * @param settings like {@code cluster.nodes=5}; they override the text
+     * @param yaml the scenario, as YAML text
+     * @param settings settings that override those in {@code yaml}, such as {@code cluster.nodes=5}
      * @throws IllegalStateException if a property is violated
      */
     static ScenarioRun.Outcome simulate(String yaml, long seed, String... settings) {

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 /** Counts changes of leader while the highest of five nodes crashes and restarts repeatedly, for ten minutes. */
 public final class FlappingExperiment implements Experiment {
-    private static final int PRINCIPAL = 5;
+    private static final int PREFERRED_LEADER = 5;
     private static final String SCENARIO = """
             name: a principal that does not stay
             until: 600s
@@ -19,7 +19,10 @@ public final class FlappingExperiment implements Experiment {
     private static final String AFTER_STABLE = "cluster.preemption={ afterStable: 3s }";
     private static final String UNDAMPED = "cluster.without=[damped-return]";
 
-    /** The rows of the table: a title, and settings. */
+    /**
+     * The configurations to compare, one per table row. Each array holds the row's title, followed by its scenario
+     * settings.
+     */
     private static final String[][] VARIANTS = {
         {"textbook Bully (`classic`)", "cluster.safety=classic"},
         {"`tokens`, `afterStable(3 s)`, without damping", "cluster.safety=tokens", AFTER_STABLE, UNDAMPED},
@@ -50,7 +53,7 @@ public final class FlappingExperiment implements Experiment {
      * Counts the leader changes in ten minutes, while the preferred leader is alternately up for {@code up} and down
      * for one second.
      */
-    static Changes count(String up, long seed, String... settings) {
+    static Changes countLeaderChanges(String up, long seed, String... settings) {
         ScenarioRun.Outcome outcome = Experiment.simulate(SCENARIO.formatted(up), seed, settings);
         int all = 0;
         int toPrincipal = 0;
@@ -59,7 +62,7 @@ public final class FlappingExperiment implements Experiment {
             Object node = ((Map<?, ?>) each).get("node");
             if (!node.equals(last)) {
                 all++;
-                toPrincipal += node.equals(PRINCIPAL) ? 1 : 0;
+                toPrincipal += node.equals(PREFERRED_LEADER) ? 1 : 0;
             }
             last = node;
         }
@@ -72,7 +75,10 @@ public final class FlappingExperiment implements Experiment {
         ResultTable table = new ResultTable("", "up 4 s, down 1 s", "up 1 s, down 1 s");
         for (String[] variant : VARIANTS) {
             String[] changes = Stream.of(variant).skip(1).toArray(String[]::new);
-            table.row(variant[0], cell("4s", settings, runs, changes), cell("1s", settings, runs, changes));
+            table.row(
+                    variant[0],
+                    measureAndFormatCell("4s", settings, runs, changes),
+                    measureAndFormatCell("1s", settings, runs, changes));
             settings.progress().accept(variant[0]);
         }
         return """
@@ -85,18 +91,18 @@ public final class FlappingExperiment implements Experiment {
                 """.formatted(runs) + table.markdown();
     }
 
-    private static String cell(String up, Settings settings, int runs, String... changes) {
+    private static String measureAndFormatCell(String up, Settings settings, int runs, String... changes) {
         Sample all = new Sample();
         Sample toPrincipal = new Sample();
         for (int i = 0; i < runs; i++) {
-            Changes counted = count(up, settings.seed() + i, changes);
+            Changes counted = countLeaderChanges(up, settings.seed() + i, changes);
             all.add(counted.all());
             toPrincipal.add(counted.toPrincipal());
         }
-        return range(all) + " (" + range(toPrincipal) + ")";
+        return formatRange(all) + " (" + formatRange(toPrincipal) + ")";
     }
 
-    private static String range(Sample counts) {
+    private static String formatRange(Sample counts) {
         long least = (long) counts.min();
         long most = (long) counts.max();
         return least == most ? "" + least : least + " to " + most;

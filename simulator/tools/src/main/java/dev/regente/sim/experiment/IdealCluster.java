@@ -16,8 +16,9 @@ import java.util.stream.IntStream;
  * A cluster under the idealized assumptions of the literature: no failure detector, a delay of one millisecond for each
  * message, and a timeout of three milliseconds.
  *
- * @param ids the ids of the nodes; in rings, in the direction of the messages
- * @param starters the nodes that start an election at time 0; null for the default of the algorithm, mostly all
+ * @param ids the ids of the nodes; for a ring algorithm, in the order in which messages travel
+ * @param starters the nodes that start an election at time 0, or null for the algorithm's default, which is usually all
+ *     nodes
  */
 record IdealCluster(
         String algorithm,
@@ -42,42 +43,42 @@ record IdealCluster(
         return IntStream.rangeClosed(from, to).boxed().toList();
     }
 
-    IdealCluster down(List<Integer> nodes) {
+    IdealCluster withDownNodes(List<Integer> nodes) {
         return new IdealCluster(algorithm, ids, nodes, starters, latency, timeoutNanos);
     }
 
-    IdealCluster starters(List<Integer> nodes) {
+    IdealCluster withStarters(List<Integer> nodes) {
         return new IdealCluster(algorithm, ids, down, nodes, latency, timeoutNanos);
     }
 
-    IdealCluster times(Latency delay, long timeout) {
+    IdealCluster withTiming(Latency delay, long timeout) {
         return new IdealCluster(algorithm, ids, down, starters, delay, timeout);
     }
 
-    private static List<NodeId> nodes(List<Integer> numbers) {
+    private static List<NodeId> toNodeIds(List<Integer> numbers) {
         return numbers.stream().map(NodeId::of).toList();
     }
 
-    Scenario scenario() {
+    Scenario toScenario() {
         Scenario.Starters all = algorithm.equals("raft-like") ? Scenario.Starters.AS_IT_COMES : Scenario.Starters.ALL;
         Scenario.Cluster cluster = new Scenario.Cluster(
                 algorithm,
                 "classic",
-                nodes(ids),
-                nodes(down),
+                toNodeIds(ids),
+                toNodeIds(down),
                 0,
                 timeoutNanos,
                 MILLI,
                 "sticky",
                 0,
-                starters == null ? all : Scenario.Starters.of(nodes(starters)),
+                starters == null ? all : Scenario.Starters.of(toNodeIds(starters)),
                 null,
                 List.of(),
                 Detector.TIMEOUT,
                 false,
                 Map.of());
         Scenario base = Scenario.of(algorithm, "election").with(cluster).until(1_000_000_000 * MILLI);
-        // votes are durable at once, because papers assume no delay of disks
+        // Writes are durable immediately, because the papers assume that disks have no latency.
         return base.with(
                 new Conditions.Network(latency, 0, 0, 0, 1, false),
                 base.clocks(),
@@ -85,7 +86,7 @@ record IdealCluster(
     }
 
     Measured run(long seed) {
-        ScenarioRun.Outcome outcome = new ScenarioRun(SYSTEM, scenario()).run(Choices.unrecorded(seed));
+        ScenarioRun.Outcome outcome = new ScenarioRun(SYSTEM, toScenario()).run(Choices.unrecorded(seed));
         if (!outcome.held()) {
             throw new IllegalStateException(algorithm + " on " + ids + ": " + outcome.firstFailure());
         }

@@ -10,23 +10,23 @@ import dev.regente.sim.stats.RunReport;
  * millisecond.
  */
 record Measured(ScenarioRun.Outcome outcome) {
-    /** The number of messages sent to elect and to announce a leader. */
+    /** Returns the number of messages sent to elect a leader and to announce it. */
     double totalMessages() {
         return (double) RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
     }
 
-    /** The number of messages sent to elect a leader. */
+    /** Returns the number of messages sent to elect a leader, without the announcements. */
     double electionMessages() {
         return (double) RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION);
     }
 
-    /** The number of messages of {@link #totalMessages} that reached a running node. */
+    /** Returns how many of the {@link #totalMessages} reached a running node. */
     double deliveredMessages() {
         return (double) RunReport.count(outcome, Traffic.Count::delivered, Purpose.ELECTION, Purpose.ANNOUNCE);
     }
 
     /** Returns a numeric value from the run's report, such as {@code electedAtMillis}. */
-    double number(String key) {
+    double readNumber(String key) {
         return ((Number) outcome.report().get(key)).doubleValue();
     }
 }

@@ -37,14 +37,17 @@ public final class OneWayCuts implements Experiment {
      * The effect of a cut in one run.
      *
      * @param leader the leader at the end
-     * @param changes the number of elected leaders after the cut
+     * @param changes the number of times that a leader was elected after the cut
      * @param settledMillis the time from the cut to the last election of a leader; 0 if there was none
      * @param leaderlessMillis the time without a leader
      */
     record Effect(int leader, int changes, double settledMillis, double leaderlessMillis) {}
 
-    /** Returns each directed link, then all incoming links of each node, then all its outgoing links. */
-    static List<String> cuts() {
+    /**
+     * Lists the cuts to try: each single directed link and, for each node, all its incoming links and all its outgoing
+     * links.
+     */
+    static List<String> listCuts() {
         List<String> cuts = new ArrayList<>();
         for (int from = 1; from <= 5; from++) {
             for (int to = 1; to <= 5; to++) {
@@ -60,7 +63,10 @@ public final class OneWayCuts implements Experiment {
         return cuts;
     }
 
-    /** Measures one cut. Whether and when the two ends of a link detect it is drawn from the seed. */
+    /**
+     * Runs the cluster with one cut and measures the effect. The seed determines whether and when the nodes at both
+     * ends of a link detect the cut.
+     */
     static Effect measure(String algorithm, String safety, String cut, long seed) {
         ScenarioRun.Outcome outcome = Experiment.simulate(
                 SCENARIO.formatted(cut), seed, "cluster.algorithm=" + algorithm, "cluster.safety=" + safety);
@@ -79,7 +85,7 @@ public final class OneWayCuts implements Experiment {
         int runs = settings.runsOr(5);
         ResultTable table = new ResultTable("cut", "bully, tokens", "ring, tokens", "bully, leased", "ring, leased");
         List<Effect> all = new ArrayList<>();
-        for (String cut : cuts()) {
+        for (String cut : listCuts()) {
             settings.progress().accept("cut " + cut);
             List<Object> row = new ArrayList<>(List.of(cut));
             List<Effect> effects = new ArrayList<>();
@@ -88,7 +94,7 @@ public final class OneWayCuts implements Experiment {
                 for (int i = 0; i < runs; i++) {
                     own.add(measure(column[0], column[1], cut, settings.seed() + i));
                 }
-                row.add(cell(own));
+                row.add(formatCell(own));
                 effects.addAll(own);
             }
             if (effects.stream().anyMatch(each -> each.changes() > 0)) {
@@ -110,15 +116,15 @@ public final class OneWayCuts implements Experiment {
                 In each of %d runs, the leader changed at most %s, at most %.0f ms after the cut. No promise was broken.
                 """.formatted(
                         runs,
-                        cuts().size() - table.size(),
-                        cuts().size(),
+                        listCuts().size() - table.size(),
+                        listCuts().size(),
                         table.markdown(),
                         all.size(),
                         changes == 1 ? "once" : changes + " times",
                         settled);
     }
 
-    private static String cell(List<Effect> effects) {
+    private static String formatCell(List<Effect> effects) {
         TreeSet<String> leaders = new TreeSet<>();
         effects.forEach(each -> leaders.add("" + each.leader()));
         double leaderless =

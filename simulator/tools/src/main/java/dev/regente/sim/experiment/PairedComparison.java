@@ -16,17 +16,18 @@ import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 
 /**
- * Compares two scenarios that run with the same seeds. Choices have named streams, so both runs of a pair have the same
- * delays on the same links, the same crashes and the same other choices. Their difference therefore varies less than
- * that of independent runs.
+ * Compares two scenarios by running both with the same seeds (the method of common random numbers). Each kind of random
+ * choice has its own random stream, so both runs of a pair see the same delays on the same links and the same crashes.
+ * The difference between them therefore varies less than the difference between independent runs.
  */
 public record PairedComparison(List<Pair> pairs) {
     /** The measurements of both runs with one seed. */
     public record Pair(long seed, Map<String, Double> a, Map<String, Double> b) {
-        private TreeSet<String> metrics() {
+        private TreeSet<String> metricNames() {
             TreeSet<String> names = new TreeSet<>(a.keySet());
             names.addAll(b.keySet());
-            names.removeIf(name -> name.startsWith("messages.")); // a run has only the types that it sent
+            // Leave out the counts per message type, because a run reports only the types that it sent.
+            names.removeIf(name -> name.startsWith("messages."));
             return names;
         }
     }
@@ -36,30 +37,30 @@ public record PairedComparison(List<Pair> pairs) {
      *
      * @param a the mean in the first scenario
      * @param b the mean in the second scenario
-     * @param difference the mean of second minus first, pair by pair
-     * @param correlation the correlation of the two measurements; the closer it is to 1, the more the shared\n     *
-     *     seeds narrow the interval of the difference; NaN if one of them is constant
+     * @param difference the mean over all pairs of the second scenario's value minus the first scenario's value
+     * @param correlation the correlation between the two scenarios' values, or NaN if either is constant. The closer it
+     *     is to 1, the more the shared seeds narrow the confidence interval of the difference
      */
     public record Line(String metric, int pairs, Interval a, Interval b, Interval difference, double correlation) {}
 
     /** Runs both scenarios with the seeds from {@code from} to {@code to}, inclusive. */
-    public static PairedComparison of(Scenario a, Scenario b, long from, long to, LongConsumer done) {
+    public static PairedComparison runPairs(Scenario a, Scenario b, long from, long to, LongConsumer done) {
         ScenarioRun one = new ScenarioRun(a);
         ScenarioRun other = new ScenarioRun(b);
         return new PairedComparison(LongStream.rangeClosed(from, to)
                 .peek(done)
-                .mapToObj(seed -> new Pair(seed, metrics(one, seed), metrics(other, seed)))
+                .mapToObj(seed -> new Pair(seed, runAndMeasure(one, seed), runAndMeasure(other, seed)))
                 .toList());
     }
 
-    private static Map<String, Double> metrics(ScenarioRun run, long seed) {
+    private static Map<String, Double> runAndMeasure(ScenarioRun run, long seed) {
         return RunReport.metrics(RunReport.of(run.run(Choices.unrecorded(seed))));
     }
 
-    /** Returns the metrics that one of the scenarios has, sorted by name. */
-    public List<Line> lines() {
+    /** Compares each metric that at least one of the scenarios reports. The result is sorted by metric name. */
+    public List<Line> compareMetrics() {
         TreeSet<String> names = new TreeSet<>();
-        pairs.forEach(pair -> names.addAll(pair.metrics()));
+        pairs.forEach(pair -> names.addAll(pair.metricNames()));
         List<Line> lines = new ArrayList<>();
         for (String name : names) {
             Sample a = new Sample();
@@ -75,12 +76,17 @@ public record PairedComparison(List<Pair> pairs) {
                 }
             }
             lines.add(new Line(
-                    name, a.size(), a.meanInterval(), b.meanInterval(), differences.meanInterval(), correlation(a, b)));
+                    name,
+                    a.size(),
+                    a.meanInterval(),
+                    b.meanInterval(),
+                    differences.meanInterval(),
+                    computeCorrelation(a, b)));
         }
         return lines;
     }
 
-    private static double correlation(Sample a, Sample b) {
+    private static double computeCorrelation(Sample a, Sample b) {
         double meanA = a.mean();
         double meanB = b.mean();
         double product = 0;
@@ -92,7 +98,7 @@ public record PairedComparison(List<Pair> pairs) {
     }
 
     /** Returns a table with a row for each metric. */
-    public ResultTable summary() {
+    public ResultTable toSummaryTable() {
         ResultTable table = new ResultTable(
                 "metric",
                 "pairs",
@@ -106,7 +112,7 @@ public record PairedComparison(List<Pair> pairs) {
                 "low",
                 "high",
                 "correlation");
-        for (Line line : lines()) {
+        for (Line line : compareMetrics()) {
             List<Object> row = new ArrayList<>(List.of(line.metric(), line.pairs()));
             for (Interval each : List.of(line.a(), line.b(), line.difference())) {
                 row.addAll(List.of(each.estimate(), each.low(), each.high()));
@@ -118,11 +124,11 @@ public record PairedComparison(List<Pair> pairs) {
         return table.withColumn("regente", RunFile.thisProgram());
     }
 
-    /** Returns the raw numbers: a row for each pair and metric. */
-    public ResultTable rows() {
+    /** Returns a table of the raw measurements, with one row per pair and metric. */
+    public ResultTable toRawTable() {
         ResultTable table = new ResultTable("seed", "metric", "a", "b");
         for (Pair pair : pairs) {
-            pair.metrics()
+            pair.metricNames()
                     .forEach(name -> table.row(
                             pair.seed(), name, pair.a().get(name), pair.b().get(name)));
         }

@@ -26,12 +26,14 @@ public final class TheoryExperiment implements Experiment {
         new RandomizedElectionTheory(comparison, seed, 10 * runs).compare();
         settings.progress().accept("chances: " + comparison.rows().size() + " rows");
         new DetectorTheory(comparison, seed, runs).compare();
-        List<Comparison.Row> differing = comparison.differing();
+        List<Comparison.Row> differing = comparison.findMismatches();
         differing.forEach(row -> settings.progress().accept("differs: " + row));
-        settings.attachments().accept("theory.csv", comparison.table().csv());
-        settings.attachments().accept("theory.jsonl", comparison.table().jsonLines());
+        settings.attachments().accept("theory.csv", comparison.toTable().csv());
+        settings.attachments().accept("theory.jsonl", comparison.toTable().jsonLines());
         settings.attachments()
-                .accept("theory-messages.svg", RingTheory.chart(comparison).svg());
+                .accept(
+                        "theory-messages.svg",
+                        RingTheory.createChart(comparison).svg());
         return """
                 # Theory beside the simulator
 
@@ -44,6 +46,6 @@ public final class TheoryExperiment implements Experiment {
 
                 ![messages by the number of nodes](theory-messages.svg)
 
-                """.formatted(comparison.rows().size(), differing.size()) + comparison.markdown();
+                """.formatted(comparison.rows().size(), differing.size()) + comparison.toMarkdown();
     }
 }

@@ -29,8 +29,9 @@ public final class TimeoutExperiment implements Experiment {
     /**
      * Simulates five healthy nodes for ten minutes.
      *
-     * @param timeout in milliseconds; the lease is equal, but at least 500 ms
-     * @param latency the maximum latency in milliseconds; latencies are uniform from 0
+     * @param timeout the failure detection timeout in milliseconds; the lease has the same duration, but at least 500
+     *     ms
+     * @param latency the maximum latency in milliseconds; latencies are uniformly distributed between 0 and this value
      * @param loss the share of lost messages, like {@code 5%}
      */
     static ScenarioRun.Outcome simulate(String algorithm, int timeout, int latency, String loss, long seed) {
@@ -45,12 +46,12 @@ public final class TimeoutExperiment implements Experiment {
     }
 
     /** Returns how many times a leader lost leadership during the run. */
-    static int ended(ScenarioRun.Outcome outcome) {
+    static int countLeadershipLosses(ScenarioRun.Outcome outcome) {
         return Math.max(0, ((Number) outcome.report().get("leaderChanges")).intValue() - 1);
     }
 
     /** Returns the share of time without a leader, including the first election. */
-    static double leaderless(ScenarioRun.Outcome outcome) {
+    static double computeLeaderlessFraction(ScenarioRun.Outcome outcome) {
         return 1 - (double) outcome.report().get("availability");
     }
 
@@ -71,7 +72,7 @@ public final class TimeoutExperiment implements Experiment {
         for (String loss : List.of("0%", "5%")) {
             for (String algorithm : List.of("bully", "ring")) {
                 for (int timeout : TIMEOUTS) {
-                    row(page, settings, runs, loss, algorithm, timeout);
+                    measureAndAppendRow(page, settings, runs, loss, algorithm, timeout);
                 }
                 settings.progress().accept(algorithm + ", loss " + loss);
             }
@@ -79,7 +80,7 @@ public final class TimeoutExperiment implements Experiment {
         return page.toString();
     }
 
-    private static void row(
+    private static void measureAndAppendRow(
             StringBuilder page, Settings settings, int runs, String loss, String algorithm, int timeout) {
         StringBuilder row = new StringBuilder("| " + loss + " | " + algorithm + " | " + timeout + " ms |");
         double most = 0;
@@ -88,8 +89,8 @@ public final class TimeoutExperiment implements Experiment {
             Sample leaderless = new Sample();
             for (int i = 0; i < runs; i++) {
                 ScenarioRun.Outcome outcome = simulate(algorithm, timeout, latency, loss, settings.seed() + i);
-                ended.add(ended(outcome));
-                leaderless.add(100 * leaderless(outcome));
+                ended.add(countLeadershipLosses(outcome));
+                leaderless.add(100 * computeLeaderlessFraction(outcome));
             }
             most = Math.max(most, ended.max());
             boolean fits = 100 + 2 * latency <= timeout;

@@ -1,2 +1,5 @@
-/** Experiments that measure in the simulator and write a page: {@code sim experiment NAME}. */
+/**
+ * Experiments that take measurements in the simulator and write a Markdown report. Run one with {@code sim experiment
+ * NAME}.
+ */
 package dev.regente.sim.experiment;

@@ -10,11 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The bounds of a state space.
+ * The limits that keep the state space of an exploration finite, together with the network model and the disabled
+ * protocol rules.
  *
- * @param numbers the given numbers, without defaults; -1 for any number
- * @param network null for the default of the system
- * @param without names of the rules that are switched off in the kernels
+ * @param numbers the value of each bound that was set explicitly; -1 means unlimited
+ * @param network the network model, or null to use the default of the explored system
+ * @param without the names of the protocol rules that are disabled in the kernels
  */
 public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> without) {
     private static final int MAX = 1_000_000;
@@ -22,7 +23,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     private static final Set<Bound> NEVER_ANY =
             Collections.unmodifiableSet(EnumSet.of(Bound.NODES, Bound.TERMS, Bound.TICK_MILLIS, Bound.VALUES));
 
-    /** No bounds are given: the defaults apply. */
+    /** Bounds in which nothing is set, so that all defaults apply. */
     public static final Bounds NONE = new Bounds(Map.of(), null, List.of());
 
     /** Checks and copies the arguments. */
@@ -31,19 +32,19 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         numbers.forEach((bound, number) -> {
             if (number < -1 || number > MAX) {
                 throw new IllegalArgumentException(
-                        bound.word() + " must be from 0 to " + MAX + ", or any, not " + number);
+                        bound.optionName() + " must be from 0 to " + MAX + ", or any, not " + number);
             }
             if (bound == Bound.SLOW_DISK && number != 0 && number != 1) {
-                throw new IllegalArgumentException(bound.word() + " must be 0 or 1, not " + number);
+                throw new IllegalArgumentException(bound.optionName() + " must be 0 or 1, not " + number);
             }
             if (number < 0 && NEVER_ANY.contains(bound)) {
-                throw new IllegalArgumentException(bound.word() + " must be 0 or more; 'any' is not allowed");
+                throw new IllegalArgumentException(bound.optionName() + " must be 0 or more; 'any' is not allowed");
             }
         });
         without = List.copyOf(without);
     }
 
-    /** Returns a copy with this number. */
+    /** Returns a copy in which {@code bound} has the given value. */
     public Bounds with(Bound bound, int number) {
         Map<Bound, Integer> more = new TreeMap<>(numbers);
         more.put(bound, number);
@@ -63,7 +64,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
                 all, network == null ? others.network : network, without.isEmpty() ? others.without : without);
     }
 
-    /** Returns the given number, or else the default; -1 for any. */
+    /** Returns the value of a bound, or its default if it was not set. The value -1 means unlimited. */
     public int get(Bound bound) {
         if (bound == Bound.RESTARTS && !numbers.containsKey(bound)) {
             int crashes = get(Bound.CRASHES);
@@ -71,13 +72,13 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
             int returns = get(Bound.RETURNS);
             return crashes < 0 || wipes < 0 || returns < 0 ? -1 : crashes + wipes + returns;
         }
-        return numbers.getOrDefault(bound, bound.standard());
+        return numbers.getOrDefault(bound, bound.defaultValue());
     }
 
-    /** Returns the given bounds on one line: {@code crashes=1 network=set}. */
+    /** Formats the explicitly set bounds on one line, such as {@code crashes=1 network=set}. */
     public String text() {
         List<String> words = new ArrayList<>();
-        numbers.forEach((bound, number) -> words.add(bound.word() + "=" + (number < 0 ? "any" : number)));
+        numbers.forEach((bound, number) -> words.add(bound.optionName() + "=" + (number < 0 ? "any" : number)));
         if (network != null) {
             words.add("network=" + network.name().toLowerCase(Locale.ROOT));
         }
@@ -97,15 +98,15 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
             }
             String value = word.substring(equals + 1);
             switch (word.substring(0, equals)) {
-                case "network" -> network = network(value);
+                case "network" -> network = parseNetwork(value);
                 case "without" -> rules.add(value);
-                default -> numbers.put(Bound.of(word.substring(0, equals)), number(value));
+                default -> numbers.put(Bound.of(word.substring(0, equals)), parseNumber(value));
             }
         }
         return new Bounds(numbers, network, rules);
     }
 
-    private static Network network(String word) {
+    private static Network parseNetwork(String word) {
         for (Network each : Network.values()) {
             if (each.name().toLowerCase(Locale.ROOT).equals(word)) {
                 return each;
@@ -114,7 +115,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         throw new IllegalArgumentException("the network must be multiset, set or fifo, not " + word);
     }
 
-    private static int number(String word) {
+    private static int parseNumber(String word) {
         try {
             return word.equals("any") ? -1 : Integer.parseInt(word);
         } catch (NumberFormatException e) {

@@ -8,24 +8,25 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * A system that can be explored by its name, as scenarios can. Loaded by {@link ServiceLoader}: a module lists its own
- * in {@code META-INF/services/dev.regente.sim.explore.Explorable}; test classes can do so, too.
+ * A system that the model checker ({@code sim explore}) can explore by name, as an alternative to a scenario.
+ * Implementations are loaded by {@link ServiceLoader}: list the class in {@code
+ * META-INF/services/dev.regente.sim.explore.Explorable}, either in main or in test resources.
  */
 public interface Explorable {
 
-    /** The name, in lower case with hyphens. */
+    /** Returns the name of the system, in lower case with hyphens. */
     String name();
 
-    /** A description on one line, for lists. */
+    /** Returns a one-line description, which {@code sim list} shows. */
     String description();
 
-    /** The default bounds. */
+    /** Returns the default bounds, which apply where the user sets none. */
     default Bounds standard() {
         return Bounds.NONE;
     }
 
     /**
-     * Returns the state space within these bounds.
+     * Creates the model of the system's state space within the given bounds.
      *
      * @throws IllegalArgumentException if the system does not support these bounds; the message says what to change
      */

@@ -18,8 +18,8 @@ import java.util.function.BiConsumer;
 
 /**
  * A counterexample saved as readable, editable text: the explored system, its bounds, and one step per line. The first
- * line may name the program version. A replay finds each step by its description, so a file stays valid as long as its
- * steps are possible.
+ * line may name the program version. A replay looks up each step by its description, so a file stays valid as long as
+ * its steps are possible.
  *
  * <pre>
  * regente explore 2 0.6.0
@@ -32,11 +32,12 @@ import java.util.function.BiConsumer;
  * </pre>
  *
  * @param system the name of an explorable system or of a bundled scenario; empty if the scenario is in {@code scenario}
- * @param scenario the lines of a scenario that came from a file; else empty
- * @param violation the property and the detail
+ * @param scenario the lines of the scenario if it came from a file, otherwise empty
+ * @param violation the name of the violated property, followed by a colon and the details
  * @param begin the index of the initial state, from 0
- * @param steps the steps in words
- * @param format 2, or 1 for a file of a release that did not stagger nominations
+ * @param steps the description of each step
+ * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes did not yet
+ *     stagger the start of their candidacies
  */
 public record ExploreFile(
         String system,
@@ -63,8 +64,8 @@ public record ExploreFile(
         this(system, scenario, bounds, violation, begin, steps, NEWEST);
     }
 
-    /** Returns the scenario with the behaviour of the release that wrote this file. */
-    public Scenario asExplored(Scenario written) {
+    /** Returns the scenario adjusted to behave as it did in the release that wrote this file. */
+    public Scenario applyFormatDefaults(Scenario written) {
         return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
     }
 
@@ -78,7 +79,7 @@ public record ExploreFile(
         return new ExploreFile(system, scenario, bounds, finding.violation().toString(), begin, finding.words(model));
     }
 
-    /** The name of the property that is violated. */
+    /** Returns the name of the violated property. */
     public String property() {
         return violation.replaceFirst(":.*", "");
     }
@@ -87,15 +88,16 @@ public record ExploreFile(
      * The result of a replay.
      *
      * @param finding the violation that the replay found; null if there is none
-     * @param differences from the result in the file, in sentences; empty if there are none
+     * @param differences a sentence for each way in which the replay differs from the file; empty if they agree
      */
     public record Replay<S>(Finding<S> finding, List<String> differences) {}
 
     /**
      * Executes the steps until a property is violated or a step is not possible.
      *
-     * @param model the states of the system that the file names
-     * @param listener receives each step and the state after it; first "begin" and the initial state
+     * @param model the model of the system that the file names
+     * @param listener receives the description of each step and the state after it. It is first called with "begin" and
+     *     the initial state
      */
     public <S> Replay<S> replay(Model<S> model, BiConsumer<String, S> listener) {
         List<S> starts = model.initial();
@@ -111,7 +113,7 @@ public record ExploreFile(
         BrokenProperty broken =
                 steps.isEmpty() ? model.check(start).stream().findFirst().orElse(null) : null;
         for (int i = 0; i < steps.size() && broken == null; i++) {
-            Finding.Step<S> step = step(model, state, steps.get(i));
+            Finding.Step<S> step = findStep(model, state, steps.get(i));
             if (step == null) {
                 S here = state;
                 String refused =
@@ -125,7 +127,7 @@ public record ExploreFile(
             taken.add(step);
             state = step.outcome().state();
             listener.accept(steps.get(i), state);
-            broken = model.violation(step.outcome());
+            broken = model.findViolation(step.outcome());
         }
         String now = broken == null ? "none" : broken.toString();
         return new Replay<>(
@@ -133,7 +135,7 @@ public record ExploreFile(
                 now.equals(violation) ? List.of() : List.of("recorded: " + violation + "; now: " + now));
     }
 
-    private static <S> Finding.Step<S> step(Model<S> model, S state, String words) {
+    private static <S> Finding.Step<S> findStep(Model<S> model, S state, String words) {
         for (Action action : model.actions(state)) {
             String described = model.describe(state, action);
             if (words.startsWith(described)) {
@@ -149,7 +151,7 @@ public record ExploreFile(
 
     // ------------------------------------------------------------------ the text
 
-    /** Whether this file starts with the first line of a counterexample file. */
+    /** Returns true if the file starts with the header of a counterexample file. */
     public static boolean isCounterexample(Path file) throws IOException {
         try (var reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
             char[] begin = new char[NAME.length()];
@@ -160,14 +162,14 @@ public record ExploreFile(
         }
     }
 
-    /** Writes the file; creates its directory if there is none. */
+    /** Writes the file, creating its directory if necessary. */
     public void save(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.writeString(file, text());
+        Files.writeString(file, toText());
     }
 
     /** Returns the content of the file. */
-    public String text() {
+    public String toText() {
         List<String> lines = new ArrayList<>();
         lines.add(NAME + format + (RunFile.thisProgram() == null ? "" : " " + RunFile.thisProgram()));
         if (scenario.isEmpty()) {
@@ -195,7 +197,7 @@ public record ExploreFile(
         return parse(Files.readString(file));
     }
 
-    /** Parses the result of {@link #text}. */
+    /** Parses the result of {@link #toText}. */
     public static ExploreFile parse(String text) {
         TextLines lines = new TextLines(text.lines().toList());
         int format = lines.follows(NAME + 1) ? 1 : NEWEST;

@@ -1,11 +1,14 @@
 package dev.regente.sim.explore;
 
-/** The order in which messages arrive. */
+/** The network model of an exploration, which determines in which order and how often messages can be delivered. */
 public enum Network {
-    /** In any order, each message as often as it was sent. */
+    /** Messages arrive in any order, and each arrives as often as it was sent. */
     MULTISET,
-    /** In any order, each message any number of times or never: losses and duplicates need no bound. */
+    /**
+     * Messages arrive in any order, and each may arrive any number of times or never. Losses and duplicates therefore
+     * need no bound.
+     */
     SET,
-    /** On each link, in the order in which they were sent. */
+    /** On each link, messages arrive in the order in which they were sent. */
     FIFO
 }

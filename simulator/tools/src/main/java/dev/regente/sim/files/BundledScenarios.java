@@ -9,17 +9,17 @@ public final class BundledScenarios {
 
     private BundledScenarios() {}
 
-    /** Returns the names, in the order of the index. */
+    /** Returns the names of all bundled scenarios, in the order in which {@code index.txt} lists them. */
     public static List<String> names() {
-        return text("index.txt").lines().toList();
+        return readResource("index.txt").lines().toList();
     }
 
-    /** Returns the text of the scenario with this name. */
+    /** Returns the YAML text of the named scenario, or empty if there is no such scenario. */
     public static Optional<String> find(String name) {
-        return names().contains(name) ? Optional.of(text(name + ".yaml")) : Optional.empty();
+        return names().contains(name) ? Optional.of(readResource(name + ".yaml")) : Optional.empty();
     }
 
-    private static String text(String file) {
+    private static String readResource(String file) {
         return Resources.text(BundledScenarios.class, FOLDER + file).replace("\r\n", "\n");
     }
 }

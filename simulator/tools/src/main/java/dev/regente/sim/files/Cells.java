@@ -15,15 +15,15 @@ final class Cells {
 
     /** A line that is neither empty nor a comment, with its number and its cells. */
     record Row(int line, String text, List<String> cells) {
-        String cell(int place) {
-            return place < cells.size() ? cells.get(place) : "";
+        String cell(int index) {
+            return index < cells.size() ? cells.get(index) : "";
         }
     }
 
     /**
      * Splits a line in linear time; a separator inside quotes belongs to the cell. Empty cells at the end are left out.
      */
-    static List<String> of(String line, Pattern separator) {
+    static List<String> split(String line, Pattern separator) {
         List<String> cells = new ArrayList<>();
         Matcher next = separator.matcher(line);
         boolean quoted = false;

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Reads the files that a scenario names: from its folder, or else from the working directory. Reads each file once, so
- * that all runs of a sweep have the same data. Thread-safe.
+ * Reads the data files that a scenario refers to, such as measured latencies or a list of links. A file is looked up in
+ * the scenario's folder first, and then in the working directory. Each file is read only once, so that all runs of a
+ * sweep use the same data. Thread-safe.
  */
 public final class DataFolder implements DataFiles {
     private static final int MAX_BYTES = 100_000_000;
@@ -42,8 +43,8 @@ public final class DataFolder implements DataFiles {
     public List<Long> times(String file, String column, String unit) {
         return times.computeIfAbsent(List.of(file, "" + column, "" + unit), key -> {
             MeasuredTimes reader = new MeasuredTimes(file, column, unit);
-            List<Long> nanos = reader.read(text(file));
-            notes.put(key.toString(), file + ": " + reader.summary(nanos));
+            List<Long> nanos = reader.parse(readCached(file));
+            notes.put(key.toString(), file + ": " + reader.summarize(nanos));
             return nanos;
         });
     }
@@ -52,8 +53,8 @@ public final class DataFolder implements DataFiles {
     public List<Topology.Link> links(String file) {
         return links.computeIfAbsent(file, name -> {
             LinkList reader = new LinkList(name);
-            List<Topology.Link> read = reader.read(text(name));
-            notes.put(name, name + ": " + reader.summary(read));
+            List<Topology.Link> read = reader.parse(readCached(name));
+            notes.put(name, name + ": " + reader.summarize(read));
             return read;
         });
     }
@@ -68,7 +69,7 @@ public final class DataFolder implements DataFiles {
         return new TreeMap<>(texts);
     }
 
-    private String text(String name) {
+    private String readCached(String name) {
         return texts.computeIfAbsent(name, this::load);
     }
 
@@ -86,7 +87,7 @@ public final class DataFolder implements DataFiles {
                     throw new ScenarioException(name + " has more than " + MAX_BYTES / 1_000_000
                             + " MB; keep every tenth line, or only the column that you need");
                 }
-                return limited(name, decode(bytes));
+                return checkSize(name, decode(bytes));
             }
         } catch (InvalidPathException e) {
             throw new ScenarioException("\"" + name + "\" is not a valid file name");
@@ -99,7 +100,7 @@ public final class DataFolder implements DataFiles {
      * Returns the text unchanged, or rejects it if it has so many or such long lines that parsing would need too much
      * memory.
      */
-    static String limited(String name, String text) {
+    static String checkSize(String name, String text) {
         int number = 0;
         for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
             if (++number > MAX_LINES) {
@@ -124,7 +125,8 @@ public final class DataFolder implements DataFiles {
             String text = marked.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException e) {
-            return new String(bytes, StandardCharsets.ISO_8859_1); // digits are the same in all single-byte encodings
+            // The exact encoding does not matter, because digits are the same in all single-byte encodings.
+            return new String(bytes, StandardCharsets.ISO_8859_1);
         }
     }
 }

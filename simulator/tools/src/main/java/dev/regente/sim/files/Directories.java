@@ -11,14 +11,17 @@ import java.util.stream.Stream;
 public final class Directories {
     private Directories() {}
 
-    /** Returns a directory with all that it contains, each directory after its content. */
+    /**
+     * Lists a directory and all its contents recursively. Each directory comes after its contents, which is the order
+     * needed for deleting them.
+     */
     public static List<Path> contentFirst(Path directory) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {
             return all.sorted(Comparator.reverseOrder()).toList();
         }
     }
 
-    /** Deletes a directory with all that it contains, if it exists. */
+    /** Deletes a directory and all its contents. Does nothing if the directory does not exist. */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
             for (Path file : contentFirst(directory)) {

@@ -21,8 +21,9 @@ final class LinkList {
     private static final Pattern COMMENT = Pattern.compile("(?:#|%|//).*|[,;]*");
     private static final Pattern ANY_SEPARATOR = Pattern.compile("(?<!\\s)\\s*+(?:--|->|[,;])\\s*+|\\s++");
     private static final Pattern NODE = Pattern.compile("[0-9]{1,9}");
-    private static final Pattern SOURCE = heading("source|src|from|start|tail|origin|origem|de", "1|a|u");
-    private static final Pattern TARGET = heading("target|dst|dest|destination|to|end|head|destino|para", "2|b|v");
+    private static final Pattern SOURCE = createHeadingPattern("source|src|from|start|tail|origin|origem|de", "1|a|u");
+    private static final Pattern TARGET =
+            createHeadingPattern("target|dst|dest|destination|to|end|head|destino|para", "2|b|v");
     private static final Pattern ROW_NUMBER =
             Pattern.compile("(?iu)((edge|link|aresta)[ _-]?)?(id|index|índice|nr?\\.?|nº|no\\.?)?");
 
@@ -33,15 +34,18 @@ final class LinkList {
         this.name = name;
     }
 
-    /** Matches headings such as {@code from}, {@code FromNodeId}, {@code nó de origem} and {@code node_1}. */
-    private static Pattern heading(String words, String ends) {
+    /**
+     * Creates a pattern that matches column headings such as {@code from}, {@code FromNodeId}, {@code node_1} and the
+     * Portuguese {@code nó de origem}.
+     */
+    private static Pattern createHeadingPattern(String words, String ends) {
         String node = "(node|vertex|nó|no|id)";
         return Pattern.compile("(?iu)(" + node + "[ _.-]?(de )?)?(" + words + ")([ _.-]?" + node + "){0,2}|" + node
                 + "[ _.-]?(" + ends + ")");
     }
 
-    List<Topology.Link> read(String text) {
-        List<Row> rows = rows(text);
+    List<Topology.Link> parse(String text) {
+        List<Row> rows = splitRows(text);
         int source = 0;
         int target = 1;
         if (!rows.isEmpty() && isHeader(rows.get(0).text())) {
@@ -62,10 +66,9 @@ final class LinkList {
         }
         int more = fromZero ? 1 : 0;
         Set<Topology.Link> links = new LinkedHashSet<>();
-        for (int[] parsePair : pairs) {
+        for (int[] pair : pairs) {
             links.add(new Topology.Link(
-                    NodeId.of(Math.min(parsePair[0], parsePair[1]) + more),
-                    NodeId.of(Math.max(parsePair[0], parsePair[1]) + more)));
+                    NodeId.of(Math.min(pair[0], pair[1]) + more), NodeId.of(Math.max(pair[0], pair[1]) + more)));
         }
         return List.copyOf(links);
     }
@@ -78,7 +81,7 @@ final class LinkList {
      * Splits the text into rows. If the header uses a tab, semicolon or comma, every line that contains this separator
      * is split only there, so that cells may be empty or contain spaces.
      */
-    private static List<Row> rows(String text) {
+    private static List<Row> splitRows(String text) {
         List<Row> rows = new ArrayList<>();
         Pattern ofHeader = ANY_SEPARATOR;
         int number = 0;
@@ -98,7 +101,7 @@ final class LinkList {
             boolean inColumns =
                     !ofHeader.equals(ANY_SEPARATOR) && ofHeader.matcher(line).find();
             rows.add(new Row(
-                    number, stripped, inColumns ? Cells.of(line, ofHeader) : Cells.of(stripped, ANY_SEPARATOR)));
+                    number, stripped, inColumns ? Cells.split(line, ofHeader) : Cells.split(stripped, ANY_SEPARATOR)));
         }
         return rows;
     }
@@ -121,11 +124,12 @@ final class LinkList {
         }
         boolean counts =
                 Cells.isRowNumbering(rows.stream().map(row -> row.cell(0)).toList());
-        boolean unheaded = rows.get(0).cells().size() > header.cells().size(); // R writes row names without a heading
+        // The statistics language R exports a first column of row names that has no heading.
+        boolean unheaded = rows.get(0).cells().size() > header.cells().size();
         if (named
                 ? counts && unheaded
                 : counts || ROW_NUMBER.matcher(header.cell(0)).matches()) {
-            throw error(
+            throw createError(
                     header.line(),
                     "the first column may be a node or the number of the row; give each column a heading, and name the node columns Source and Target");
         }
@@ -133,24 +137,24 @@ final class LinkList {
 
     private int[] parsePair(Row row, String source, String target) {
         if (!NODE.matcher(source).matches() || !NODE.matcher(target).matches()) {
-            throw error(
+            throw createError(
                     row.line(),
-                    "\"" + MeasuredTimes.brief(row.text()) + "\" is not a link; write two node numbers, like 1,2");
+                    "\"" + MeasuredTimes.abbreviate(row.text()) + "\" is not a link; write two node numbers, like 1,2");
         }
         int one = Integer.parseInt(source);
         int other = Integer.parseInt(target);
         if (one == other) {
-            throw error(row.line(), "a link from node " + one + " to itself; remove this line");
+            throw createError(row.line(), "a link from node " + one + " to itself; remove this line");
         }
         fromZero |= one == 0 || other == 0;
         return new int[] {one, other};
     }
 
-    private ScenarioException error(int line, String what) {
+    private ScenarioException createError(int line, String what) {
         return ScenarioException.at(name, line, 0, what);
     }
 
-    String summary(List<Topology.Link> links) {
+    String summarize(List<Topology.Link> links) {
         int nodes = links.stream().mapToInt(link -> link.other().number()).max().orElse(0);
         return links.size() + " links between " + nodes + " nodes"
                 + (fromZero ? "; node 0 of the file is node 1, and so on" : "");

@@ -23,12 +23,15 @@ final class MeasuredTimes {
     private static final BigDecimal HOUR = BigDecimal.valueOf(3_600_000_000_000L);
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
     /**
-     * Matches {@code time=12.3 ms} in any language. It does not match the summary of Windows, which has spaces around
-     * the equals sign.
+     * Matches {@code time=12.3 ms} in any language. It does not match the summary line of Windows {@code ping}, which
+     * has spaces around the equals sign.
      */
     private static final Pattern REPLY = Pattern.compile("\\p{L}([=<])([0-9]+(?:[.,][0-9]+)?) ?ms\\b");
 
-    /** Matches the sequence number of a {@code ping} probe. The next pattern matches the loss rate in its summary. */
+    /**
+     * Matches the sequence number of a {@code ping} probe. {@link #LOSS} matches the loss rate in the summary that
+     * {@code ping} prints.
+     */
     private static final Pattern SEQUENCE = Pattern.compile("(?:seq|req)=([0-9]{1,9})");
 
     private static final Pattern LOSS = Pattern.compile("[ (]([0-9]{1,3}(?:[.,][0-9]{1,9})?)%(?:\\s|$)");
@@ -59,11 +62,15 @@ final class MeasuredTimes {
     private final String unit;
     private boolean roundTrips;
     /** Notes about skipped rows and lost probes, which are appended to the summary. */
-    private String leftOut = "";
+    private String notes = "";
 
     /**
-     * @param column its name, or its number from 1; null if there is only one
-     * @param unit null if the file has it
+     * Creates a parser for one file.
+     *
+     * @param name the name of the file, for messages
+     * @param column the name or one-based number of the column with the latencies, or null if the file has only one
+     *     column
+     * @param unit the unit of the values, or null if the file states it
      */
     MeasuredTimes(String name, String column, String unit) {
         this.name = name;
@@ -71,8 +78,9 @@ final class MeasuredTimes {
         this.unit = unit;
     }
 
-    List<Long> read(String text) {
-        List<String> lines = text.replace('\u00b5', 'u') // the two signs for micro
+    List<Long> parse(String text) {
+        // Unicode has two characters for "micro"; replace both with "u".
+        List<String> lines = text.replace('\u00b5', 'u')
                 .replace('\u03bc', 'u')
                 .lines()
                 .map(String::strip)
@@ -93,20 +101,23 @@ final class MeasuredTimes {
             Matcher reply = REPLY.matcher(lines.get(i));
             if (reply.find()) {
                 if (reply.group(1).equals("<")) {
-                    throw error(
+                    throw createError(
                             i + 1,
                             "\"" + reply.group().substring(1) + "\" is not an exact time;"
                                     + " measure with a ping that prints fractions of milliseconds");
                 }
-                nanos.add(nanos(i + 1, reply.group(2), 2));
+                nanos.add(toOneWayNanos(i + 1, reply.group(2), 2));
             }
         }
-        noteLoss(lostPercent(lines));
+        addLossNote(computeLossPercent(lines));
         return nanos;
     }
 
-    /** The share of probes without a reply: by the summary of {@code ping}, or else by the gaps in their numbers. */
-    private static double lostPercent(List<String> lines) {
+    /**
+     * Computes the percentage of probes that got no reply, from the summary of {@code ping} or, if there is none, from
+     * the missing sequence numbers.
+     */
+    private static double computeLossPercent(List<String> lines) {
         TreeSet<Integer> answered = new TreeSet<>();
         for (String line : lines) {
             Matcher loss = LOSS.matcher(line);
@@ -121,9 +132,9 @@ final class MeasuredTimes {
         return answered.isEmpty() ? 0 : 100 - 100.0 * answered.size() / (answered.last() - answered.first() + 1);
     }
 
-    private void noteLoss(double percent) {
+    private void addLossNote(double percent) {
         if (percent > 0) {
-            leftOut += String.format(
+            notes += String.format(
                     Locale.ROOT, "; %.3g%% of the probes were lost, which only network.loss can simulate", percent);
         }
     }
@@ -132,10 +143,10 @@ final class MeasuredTimes {
         List<String> data = lines.stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
-        Pattern separator = Pattern.compile(separator(data));
+        Pattern separator = Pattern.compile(detectSeparator(data));
         List<Row> rows = IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isEmpty() && !lines.get(i).startsWith("#"))
-                .mapToObj(i -> new Row(i + 1, lines.get(i), Cells.of(lines.get(i), separator)))
+                .mapToObj(i -> new Row(i + 1, lines.get(i), Cells.split(lines.get(i), separator)))
                 .toList();
         if (rows.isEmpty()) {
             return List.of();
@@ -143,34 +154,36 @@ final class MeasuredTimes {
         boolean hasHeader = rows.get(0).cells().stream()
                 .noneMatch(cell -> VALUE.matcher(cell).matches());
         Pattern titles = separator.pattern().equals(SPACES) ? Pattern.compile("\\s+") : separator;
-        List<String> header = hasHeader ? Cells.of(rows.get(0).text(), titles) : List.of();
-        int place = findColumn(rows, header);
-        String title = place < header.size() ? words(header.get(place)) : "";
+        List<String> header = hasHeader ? Cells.split(rows.get(0).text(), titles) : List.of();
+        int columnIndex = findColumn(rows, header);
+        String title = columnIndex < header.size() ? splitIntoWords(header.get(columnIndex)) : "";
         roundTrips = ROUND_TRIP.matcher(title).find();
-        List<Row> probes = withoutSummaries(rows.subList(hasHeader ? 1 : 0, rows.size()));
+        List<Row> probes = dropSummaryRows(rows.subList(hasHeader ? 1 : 0, rows.size()));
         List<Row> values = probes.stream()
-                .filter(row -> !LOST.matcher(row.cell(place)).matches())
+                .filter(row -> !LOST.matcher(row.cell(columnIndex)).matches())
                 .toList();
-        noteLoss(100.0 * (probes.size() - values.size()) / probes.size());
-        rejectAmbiguousSeparators(values, place);
+        addLossNote(100.0 * (probes.size() - values.size()) / probes.size());
+        rejectAmbiguousSeparators(values, columnIndex);
         List<Long> nanos = values.stream()
-                .map(row -> nanos(row.line(), row.cell(place), unitOf(row.line(), row.cell(place), title)))
+                .map(row -> toOneWayNanos(
+                        row.line(), row.cell(columnIndex), findUnit(row.line(), row.cell(columnIndex), title)))
                 .toList();
-        rejectUnlabelledSummary(values, nanos, place);
+        rejectUnlabelledSummary(values, nanos, columnIndex);
         return nanos;
     }
 
-    /** Leaves out the rows at the end that have a name such as Total or Mean. */
-    private List<Row> withoutSummaries(List<Row> rows) {
+    /** Drops the rows at the end that have a label such as Total or Mean, and adds a note about them. */
+    private List<Row> dropSummaryRows(List<Row> rows) {
         int end = rows.size();
         while (end > 0 && rows.get(end - 1).cells().stream().anyMatch(SUMMARY.asMatchPredicate())) {
             end--;
         }
         if (end == 0) {
-            return rows; // a column that says of each time what kind it is
+            // Every row has such a label, so the labels describe the measurements and do not mark a summary.
+            return rows;
         }
         if (end < rows.size()) {
-            leftOut += "; without the summary from line " + rows.get(end).line() + " on";
+            notes += "; without the summary from line " + rows.get(end).line() + " on";
         }
         return rows.subList(0, end);
     }
@@ -179,7 +192,7 @@ final class MeasuredTimes {
      * Rejects what looks like an unlabelled summary row: a row whose first cell is not numeric although all cells above
      * it are, or a last value that equals the sum of the others.
      */
-    private void rejectUnlabelledSummary(List<Row> rows, List<Long> nanos, int place) {
+    private void rejectUnlabelledSummary(List<Row> rows, List<Long> nanos, int columnIndex) {
         int numbered = (int) rows.stream()
                 .takeWhile(row -> row.cell(0).matches("[0-9][-0-9:./ TZ]*"))
                 .count();
@@ -187,11 +200,11 @@ final class MeasuredTimes {
         boolean isSum = last >= 3
                 && nanos.get(last) > 0
                 && nanos.subList(0, last).stream().mapToLong(each -> each).sum() == nanos.get(last);
-        if (isSum || (place > 0 && numbered >= 2 && numbered <= last)) {
+        if (isSum || (columnIndex > 0 && numbered >= 2 && numbered <= last)) {
             Row row = rows.get(isSum ? last : numbered);
-            throw error(
+            throw createError(
                     row.line(),
-                    "\"" + brief(String.join(" ", row.cells())) + "\" looks like a summary of the times above it;"
+                    "\"" + abbreviate(String.join(" ", row.cells())) + "\" looks like a summary of the times above it;"
                             + " remove it, or make it the first row if it is a measurement");
         }
     }
@@ -201,28 +214,30 @@ final class MeasuredTimes {
      * point usually marks decimals, so it counts as ambiguous only if the integers in the column are closer to the
      * thousands reading: 12.345 next to 12 is accepted.
      */
-    private void rejectAmbiguousSeparators(List<Row> rows, int place) {
+    private void rejectAmbiguousSeparators(List<Row> rows, int columnIndex) {
         int largestWhole = rows.stream()
-                .map(row -> WHOLE.matcher(row.cell(place)))
+                .map(row -> WHOLE.matcher(row.cell(columnIndex)))
                 .filter(Matcher::matches)
                 .mapToInt(whole -> Integer.parseInt(whole.group(1)))
                 .max()
                 .orElse(-1);
         for (String sign : List.of(",", ".")) {
-            List<Row> signed =
-                    rows.stream().filter(row -> row.cell(place).contains(sign)).toList();
+            List<Row> signed = rows.stream()
+                    .filter(row -> row.cell(columnIndex).contains(sign))
+                    .toList();
             if (largestWhole < 0
-                    || !signed.stream()
-                            .allMatch(row -> GROUPS.matcher(row.cell(place)).find())) {
+                    || !signed.stream().allMatch(row -> GROUPS.matcher(row.cell(columnIndex))
+                            .find())) {
                 continue;
             }
             for (Row row : signed) {
-                String cell = row.cell(place);
+                String cell = row.cell(columnIndex);
                 int leading = Integer.parseInt(cell.split("[,.]", -1)[0]);
                 if (sign.equals(",") || largestWhole > Math.sqrt(1000) * leading) {
-                    throw error(
+                    throw createError(
                             row.line(),
-                            "\"" + brief(cell) + "\" may be " + cell.replace(sign, "") + " or " + cell.replace(',', '.')
+                            "\"" + abbreviate(cell) + "\" may be " + cell.replace(sign, "") + " or "
+                                    + cell.replace(',', '.')
                                     + ": write the numbers without thousands separators, or all with decimals");
                 }
             }
@@ -230,7 +245,7 @@ final class MeasuredTimes {
     }
 
     /** Returns the column separator as a regular expression. A comma between digits may be a decimal comma instead. */
-    private String separator(List<String> data) {
+    private String detectSeparator(List<String> data) {
         String second = data.isEmpty() ? "" : data.get(Math.min(1, data.size() - 1));
         if (second.contains("\t") || second.contains(";")) {
             return second.contains("\t") ? "\t" : ";";
@@ -240,7 +255,8 @@ final class MeasuredTimes {
                 || !data.get(0).contains(",")
                 || (isValue(data.get(0)) && column == null && !isNumbering(data));
         if (numbers && single) {
-            return "\n"; // no line contains this
+            // No line contains a line feed, so each line stays a single cell.
+            return "\n";
         }
         return second.contains(",") ? "," : SPACES;
     }
@@ -264,10 +280,11 @@ final class MeasuredTimes {
         }
         String there = header.isEmpty()
                 ? "columns 1 to " + width
-                : header.stream().map(MeasuredTimes::brief).collect(Collectors.joining(", "));
+                : header.stream().map(MeasuredTimes::abbreviate).collect(Collectors.joining(", "));
         if (column == null) {
             throw new ScenarioException(name + " has several columns; name one, like { measured: { file: " + name
-                    + ", column: " + (header.size() < width ? width : brief(header.get(width - 1))) + " } } (there are "
+                    + ", column: " + (header.size() < width ? width : abbreviate(header.get(width - 1)))
+                    + " } } (there are "
                     + there + ")");
         }
         for (int i = 0; i < header.size(); i++) {
@@ -285,10 +302,10 @@ final class MeasuredTimes {
      * Returns the index of a value's unit in {@link #UNITS}. The unit after the number takes precedence, then that of
      * the scenario, then that of the header.
      */
-    private int unitOf(int line, String cell, String title) {
+    private int findUnit(int line, String cell, String title) {
         Matcher value = VALUE.matcher(cell);
         if (!value.matches()) {
-            throw error(line, "\"" + brief(cell) + "\" is not a duration; write one like 12.3 ms");
+            throw createError(line, "\"" + abbreviate(cell) + "\" is not a duration; write one like 12.3 ms");
         }
         String given = value.group(2) != null ? value.group(2).toLowerCase(Locale.ROOT) : unit != null ? unit : title;
         for (int i = 0; i < UNITS.size(); i++) {
@@ -296,21 +313,21 @@ final class MeasuredTimes {
                 return i;
             }
         }
-        throw error(
+        throw createError(
                 line,
-                "\"" + brief(cell) + "\" has no unit; write it into the header, like latency_ms, or into the"
+                "\"" + abbreviate(cell) + "\" has no unit; write it into the header, like latency_ms, or into the"
                         + " scenario: { measured: { file: " + name + ", unit: ms } }");
     }
 
-    private long nanos(int line, String cell, int unitPlace) {
+    private long toOneWayNanos(int line, String cell, int unitIndex) {
         Matcher value = VALUE.matcher(cell);
         value.matches();
-        BigDecimal nanos = new BigDecimal(value.group(1).replace(',', '.')).scaleByPowerOfTen(3 * unitPlace);
+        BigDecimal nanos = new BigDecimal(value.group(1).replace(',', '.')).scaleByPowerOfTen(3 * unitIndex);
         if (nanos.signum() < 0) {
-            throw error(line, "\"" + cell + "\": a duration must not be negative");
+            throw createError(line, "\"" + cell + "\": a duration must not be negative");
         }
         if (nanos.compareTo(HOUR) > 0) {
-            throw error(line, "\"" + cell + "\" is more than an hour; is this the right column and unit?");
+            throw createError(line, "\"" + cell + "\" is more than an hour; is this the right column and unit?");
         }
         return (roundTrips ? nanos.divide(TWO) : nanos)
                 .setScale(0, RoundingMode.HALF_UP)
@@ -318,21 +335,21 @@ final class MeasuredTimes {
     }
 
     /** Separates the words of a header such as {@code rttMs}, {@code rtt_ms} or {@code RTT (ms)}. */
-    private static String words(String header) {
+    private static String splitIntoWords(String header) {
         return header.replaceAll("([a-z])([A-Z])", "$1 $2").replace('_', ' ').toLowerCase(Locale.ROOT);
     }
 
-    private ScenarioException error(int line, String what) {
+    private ScenarioException createError(int line, String what) {
         return ScenarioException.at(name, line, 0, what);
     }
 
-    /** The beginning of a long text, for messages. */
-    static String brief(String text) {
+    /** Shortens a text to its first 40 characters, for use in messages. */
+    static String abbreviate(String text) {
         return text.length() <= 40 ? text : text.substring(0, 40) + "...";
     }
 
-    /** Describes what was read. */
-    String summary(List<Long> nanos) {
+    /** Summarizes the parsed latencies for the user: their number, range and median, and any skipped rows. */
+    String summarize(List<Long> nanos) {
         List<Long> sorted = nanos.stream().sorted().toList();
         return String.format(
                         Locale.ROOT,
@@ -342,6 +359,6 @@ final class MeasuredTimes {
                         sorted.get(sorted.size() - 1) / 1e6,
                         (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2e6,
                         roundTrips ? " (half of each round trip)" : "")
-                + leftOut;
+                + notes;
     }
 }

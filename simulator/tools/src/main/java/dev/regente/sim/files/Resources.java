@@ -8,8 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Reads the files that come with this program. A name is relative to the owner's package, unless it begins with a
- * slash.
+ * Reads class path resources. A resource name is relative to the package of the {@code owner} class, unless it begins
+ * with a slash.
  */
 public final class Resources {
     private Resources() {}
@@ -17,7 +17,7 @@ public final class Resources {
     /**
      * Returns the content of a resource.
      *
-     * @throws IllegalStateException if this build is missing the resource it
+     * @throws IllegalStateException if this build is missing the resource
      */
     public static byte[] bytes(Class<?> owner, String name) {
         try (InputStream in = owner.getResourceAsStream(name)) {
@@ -30,7 +30,7 @@ public final class Resources {
         }
     }
 
-    /** Returns the content of a resource in UTF-8. */
+    /** Reads a resource and decodes it as UTF-8. */
     public static String text(Class<?> owner, String name) {
         return new String(bytes(owner, name), StandardCharsets.UTF_8);
     }

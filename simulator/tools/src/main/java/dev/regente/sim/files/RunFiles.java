@@ -33,7 +33,7 @@ public final class RunFiles {
     }
 
     /**
-     * Reads a file.
+     * Reads a recorded run from a file.
      *
      * @throws IllegalArgumentException if the file is not a recorded run, or is damaged; the message says how
      */
@@ -44,8 +44,8 @@ public final class RunFiles {
         try (var in = Files.newInputStream(file)) {
             String begin = new String(in.readNBytes(RunFile.NAME.length()), StandardCharsets.US_ASCII);
             if (!begin.equals(RunFile.NAME)) {
-                throw new IllegalArgumentException(
-                        file + ": " + RunFile.NOT_A_RUN); // other files are not read to their end
+                // Fail after the first bytes, so that an unrelated file is not read in full.
+                throw new IllegalArgumentException(file + ": " + RunFile.NOT_A_RUN);
             }
         }
         try {

@@ -21,27 +21,28 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The text of a scenario, from a file or a bundled one. Settings can override values of the text.
+ * The unparsed YAML text of a scenario, read from a file or from the bundled scenarios. When it is parsed, settings
+ * such as those of {@code --set} can override its values.
  *
- * @param name the name in messages: the file, or the name of the bundled scenario
- * @param text YAML
- * @param files reads the files that the scenario names; null if it names none
+ * @param name the name to use in messages: the file name, or the name of the bundled scenario
+ * @param text the YAML text
+ * @param files the reader for the data files that the scenario refers to, or null if it refers to none
  */
 public record ScenarioSource(String name, String text, DataFolder files) {
     private static final long MAX_BYTES = 4L * ScenarioYaml.MAX_CHARS;
 
-    /** Creates the source of a scenario that names no files. */
+    /** Creates the source of a scenario that refers to no data files. */
     public ScenarioSource(String name, String text) {
         this(name, text, null);
     }
 
     /**
-     * Finds a file or, if there is none, a bundled scenario.
+     * Reads the scenario file with the given name or, if there is no such file, the bundled scenario with that name.
      *
      * @throws ScenarioException if there is neither, or the file is not text
      */
     public static ScenarioSource find(String nameOrFile) throws IOException {
-        Path file = path(nameOrFile);
+        Path file = toPathOrNull(nameOrFile);
         if (file != null && Files.isDirectory(file)) {
             throw new ScenarioException(nameOrFile + " is a directory; name the scenario file in it");
         }
@@ -55,20 +56,22 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             return new ScenarioException("\"" + nameOrFile + "\" is neither a file nor a bundled scenario" + meant
                     + " (sim list shows the bundled ones)");
         });
-        return new ScenarioSource(nameOrFile, text, new DataFolder(Path.of(""))); // settings may name files
+        // A bundled scenario needs a data folder too, because a setting may refer to a data file.
+        return new ScenarioSource(nameOrFile, text, new DataFolder(Path.of("")));
     }
 
-    private static Path path(String nameOrFile) {
+    private static Path toPathOrNull(String nameOrFile) {
         try {
             return Path.of(nameOrFile);
         } catch (InvalidPathException e) {
-            return null; // not a valid path, so it can only be a bundled scenario
+            // The name is not a valid path, so it can only be the name of a bundled scenario.
+            return null;
         }
     }
 
     private static ScenarioSource read(String name, Path file) throws IOException {
         if (!Files.isReadable(file)) {
-            throw new ScenarioException(name + " cannot be read; look at its permissions");
+            throw new ScenarioException(name + " cannot be read; check its permissions");
         }
         if (Files.isRegularFile(file) && Files.size(file) > MAX_BYTES) {
             throw new ScenarioException(name + " has " + Files.size(file) / 1_000_000
@@ -89,7 +92,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             Path folder = file.toAbsolutePath().getParent();
             return new ScenarioSource(name, text, new DataFolder(folder == null ? Path.of("") : folder));
         } catch (CharacterCodingException e) {
-            // the decoder stops at the first wrong byte
+            // The decoder stopped at the first invalid byte, so the buffer's position tells the line.
             long line = 1
                     + IntStream.range(0, undecoded.position())
                             .filter(i -> bytes[i] == '\n')
@@ -123,7 +126,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
      *
      * @param scenario what {@link #scenario(List)} returned for these settings
      */
-    public List<String> ignored(Scenario scenario, List<ScenarioSetting> settings) {
+    public List<String> findIgnoredSettings(Scenario scenario, List<ScenarioSetting> settings) {
         Scenario.Cluster cluster = scenario.cluster();
         Scenario.Cluster usual = Scenario.Cluster.DEFAULT;
         YamlTree written = YamlTree.parse(name, text).get("cluster");
@@ -147,8 +150,9 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         String name = cluster.algorithm() + (cluster.heartbeatNanos() == 0 ? " without heartbeat" : "");
         List<String> warnings = new ArrayList<>();
         if (!ignored.isEmpty()) {
-            warnings.add(name + " ignores " + String.join(", ", ignored)
-                    + "; only bully, ring, random and database, with a heartbeat, support this");
+            warnings.add(
+                    name + " ignores \"" + String.join("\", \"", ignored)
+                            + "\" in the cluster section; only the algorithms bully, ring, random and database support this, and only with a heartbeat");
         }
         boolean onlyForm = cluster.algorithm().equals("bully")
                 && cluster.heartbeatNanos() == 0
@@ -158,13 +162,13 @@ public record ScenarioSource(String name, String text, DataFolder files) {
                 && !cluster.algorithm().equals("raft-like")
                 && !Algorithms.namesOwnKernel(cluster)) {
             warnings.add(name
-                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) support them,"
-                    + " and bully without heartbeat supports the setting form");
+                    + " ignores the key \"cluster.settings\"; only raft-like and kernels of your own (class:..., process:...) read it,"
+                    + " and bully without heartbeat reads its entry \"form\"");
         }
         return warnings;
     }
 
-    /** Returns a summary: the first line of the text, if it is a comment. */
+    /** Returns the comment on the first line of the scenario, or an empty string if that line is not a comment. */
     public String summary() {
         String first = text.lines().findFirst().orElse("");
         return first.startsWith("#") ? first.substring(1).strip() : "";

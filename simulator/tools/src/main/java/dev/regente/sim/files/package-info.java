@@ -1,2 +1,2 @@
-/** Files of scenarios and recorded runs, and the bundled scenarios. */
+/** Reads and writes the simulator's files: scenarios, the data files that they refer to, and recorded runs. */
 package dev.regente.sim.files;

@@ -10,14 +10,14 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.function.Function;
 
-/** Finds kernels on the class path, and in the programs that the command line names. */
+/** Loads user-written kernels: Java classes from the class path, and external programs given with {@code --kernel}. */
 public final class ClassPathKernels implements KernelClasses {
 
     @Override
     public Function<Setting, Kernel<?>> find(String name) {
         Class<?> type;
         try {
-            type = Class.forName(name, true, loader());
+            type = Class.forName(name, true, findClassLoader());
         } catch (UnsupportedClassVersionError e) {
             throw new ScenarioException("class " + name + " was compiled for a newer Java than this one, "
                     + Runtime.version().feature() + ": compile it with --release "
@@ -27,7 +27,7 @@ public final class ClassPathKernels implements KernelClasses {
             throw new ScenarioException(
                     "class " + name + " cannot be used: its static initializer threw " + e.getCause());
         } catch (LinkageError e) {
-            // such as a missing class that it needs, or a name that differs from the file's in upper and lower case
+            // For example, a class that it depends on is missing, or its name differs from the file name only in case.
             throw new ScenarioException("class " + name + " cannot be used: " + e);
         } catch (ClassNotFoundException e) {
             throw new ScenarioException(
@@ -52,10 +52,10 @@ public final class ClassPathKernels implements KernelClasses {
 
     @Override
     public Function<Setting, Kernel<?>> findProgram(String name) {
-        return NamedPrograms.find(name)::kernel;
+        return NamedPrograms.findAndStart(name)::kernel;
     }
 
-    private static ClassLoader loader() {
+    private static ClassLoader findClassLoader() {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
         return context == null ? ClassPathKernels.class.getClassLoader() : context;
     }

@@ -10,7 +10,10 @@ import java.util.function.Supplier;
  * returns. The cost for the handling thread is two plain writes per event.
  */
 public final class HandlerCall implements HandlerObserver {
-    /** Is notified of the {@code HandlerCall} of each thread that handles events. Child threads inherit it. */
+    /**
+     * The watcher that receives the {@code HandlerCall} of each thread that handles events. Child threads inherit the
+     * watcher.
+     */
     private static final InheritableThreadLocal<Consumer<HandlerCall>> WATCHER = new InheritableThreadLocal<>();
 
     private static final ThreadLocal<HandlerCall> OWN = ThreadLocal.withInitial(HandlerCall::new);
@@ -28,20 +31,20 @@ public final class HandlerCall implements HandlerObserver {
     }
 
     /** Returns the instance of the calling thread. */
-    public static HandlerCall ofThread() {
+    public static HandlerCall forCurrentThread() {
         return OWN.get();
     }
 
     /** Registers a watcher for the calling thread and all threads that it starts from now on. */
-    public static void watchWith(Consumer<HandlerCall> watcher) {
+    public static void registerWatcher(Consumer<HandlerCall> watcher) {
         WATCHER.set(watcher);
     }
 
-    /** Creates observers for the service loader. */
+    /** The service provider through which the simulator's engine obtains the calling thread's {@code HandlerCall}. */
     public static final class Observers implements HandlerObserver.Source {
         @Override
         public HandlerObserver of(String run) {
-            HandlerCall call = ofThread();
+            HandlerCall call = forCurrentThread();
             call.run = run;
             return call;
         }
@@ -58,22 +61,22 @@ public final class HandlerCall implements HandlerObserver {
         event.lazySet(null);
     }
 
-    /** The current event; null if there is none. */
-    public Supplier<String> event() {
+    /** Returns a supplier that describes the event being handled, or null if no handler is running. */
+    public Supplier<String> currentEvent() {
         return event.get();
     }
 
-    /** The number of events so far. */
-    public long number() {
+    /** Returns the number of events that the thread has started to handle. */
+    public long eventCount() {
         return number;
     }
 
-    /** Describes the run; may be empty. */
-    public String run() {
+    /** Returns a description of the current run for error messages, which may be empty. */
+    public String runDescription() {
         return run;
     }
 
-    /** The thread that handles the events. */
+    /** Returns the thread that handles the events. */
     public Thread thread() {
         return thread;
     }

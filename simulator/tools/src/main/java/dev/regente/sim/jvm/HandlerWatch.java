@@ -14,23 +14,24 @@ import java.util.function.Supplier;
 
 /**
  * A watchdog that limits how long a kernel may take to handle one event, so that an endless loop does not block the
- * caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread: after a timeout, it keeps running
- * until the JVM exits. The limit never changes the result of a run; it can only abort the run.
+ * caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread: after a timeout, that thread
+ * keeps running until the JVM exits. The limit never changes the result of a run; it can only abort the run.
  *
- * <p>The limit is 30 s, or the system property {@code regente.handler}; 0 for none. It counts only seconds in which
- * this program runs, not those in which the machine sleeps, a debugger suspends the program or the garbage collector
- * stops it.
+ * <p>The limit is 30 seconds by default. The system property {@code regente.handler} overrides it, and 0 disables it.
+ * Time during which the machine sleeps, or a debugger or the garbage collector suspends the JVM, does not count.
  */
 public final class HandlerWatch {
     private final Queue<HandlerCall> calls = new ConcurrentLinkedQueue<>();
-    private final Map<HandlerCall, long[]> seen = new HashMap<>(); // the number of the event, and its age in seconds
+    // For each thread: the number of the event that it was last seen handling, and for how many seconds it has been
+    // handling that event.
+    private final Map<HandlerCall, long[]> seen = new HashMap<>();
     private final long maxSeconds;
 
     private HandlerWatch(long maxSeconds) {
         this.maxSeconds = maxSeconds;
     }
 
-    /** Thrown if a kernel does not return. */
+    /** Thrown if a kernel does not finish handling an event within the time limit. */
     public static final class NoReturn extends RuntimeException {
         NoReturn(String message) {
             super(message);
@@ -38,9 +39,9 @@ public final class HandlerWatch {
     }
 
     /**
-     * Runs work that uses kernels on another thread, and waits for it.
+     * Runs the work on another thread and waits for its result, while watching all kernels that the work executes.
      *
-     * @throws NoReturn if a kernel does not return; the message names it, the event and the line
+     * @throws NoReturn if a kernel exceeds the time limit; the message names the kernel, the event and the source line
      * @throws Exception if the work throws it
      */
     public static <T> T call(Callable<T> work) throws Exception {
@@ -50,7 +51,7 @@ public final class HandlerWatch {
                 : new HandlerWatch(Math.max(1, TimeUnit.NANOSECONDS.toSeconds(maxNanos))).runGuarded(work);
     }
 
-    /** Runs work that throws no checked exception. */
+    /** Like {@link #call}, for work that throws no checked exception. */
     public static <T> T get(Supplier<T> work) {
         try {
             return call(work::get);
@@ -66,7 +67,7 @@ public final class HandlerWatch {
 
     private <T> T runGuarded(Callable<T> work) throws Exception {
         FutureTask<T> task = new FutureTask<>(() -> {
-            HandlerCall.watchWith(calls::add);
+            HandlerCall.registerWatcher(calls::add);
             return work.call();
         });
         Thread thread = new Thread(task, "kernels");
@@ -90,17 +91,18 @@ public final class HandlerWatch {
     }
 
     private void checkTimeout(HandlerCall call) {
-        Supplier<String> event = call.event();
-        long number = call.number();
+        Supplier<String> event = call.currentEvent();
+        long number = call.eventCount();
         long[] before = seen.computeIfAbsent(call, first -> new long[2]);
         if (event == null || before[0] != number) {
             before[0] = number;
             before[1] = 0;
         } else if (++before[1] >= maxSeconds) {
             StackTraceElement[] trace = call.thread().getStackTrace();
-            String line = KernelLine.in(trace).orElseGet(() -> trace.length == 0 ? "" : KernelLine.text(trace[0]));
+            String line = KernelLine.findInStackTrace(trace)
+                    .orElseGet(() -> trace.length == 0 ? "" : KernelLine.formatFrame(trace[0]));
             throw new NoReturn("a kernel did not return within " + maxSeconds + " s, and there is no result: "
-                    + event.get() + call.run() + "; it is at " + line);
+                    + event.get() + call.runDescription() + "; it is at " + line);
         }
     }
 }

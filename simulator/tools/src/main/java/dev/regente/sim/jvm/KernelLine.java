@@ -7,25 +7,28 @@ import java.util.Optional;
 /** Finds the source line of a user's kernel in a stack trace, for error messages. */
 public final class KernelLine {
     private static final List<String> ENGINES = List.of("dev.regente.sim.core.", "dev.regente.sim.explore.");
-    private static final List<String> OURS = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
+    private static final List<String> NON_USER_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
 
     private KernelLine() {}
 
-    /** Returns the innermost line of a user's class that the simulator or the explorer called. */
-    public static Optional<String> in(StackTraceElement... trace) {
+    /**
+     * Returns the innermost stack frame that is in a user's class, or empty if there is none or the simulator did not
+     * call it.
+     */
+    public static Optional<String> findInStackTrace(StackTraceElement... trace) {
         for (int i = 0; i < trace.length; i++) {
             String name = trace[i].getClassName();
-            if (OURS.stream().noneMatch(name::startsWith)) {
+            if (NON_USER_PACKAGES.stream().noneMatch(name::startsWith)) {
                 boolean called = Arrays.stream(trace, i, trace.length)
                         .anyMatch(frame -> ENGINES.stream().anyMatch(frame.getClassName()::startsWith));
-                return called ? Optional.of(text(trace[i])) : Optional.empty();
+                return called ? Optional.of(formatFrame(trace[i])) : Optional.empty();
             }
         }
         return Optional.empty();
     }
 
-    /** Formats a line without the name of the class loader. */
-    public static String text(StackTraceElement frame) {
+    /** Formats a stack frame without the names of its class loader and module. */
+    public static String formatFrame(StackTraceElement frame) {
         String text = frame.toString();
         return text.substring(text.lastIndexOf('/') + 1);
     }

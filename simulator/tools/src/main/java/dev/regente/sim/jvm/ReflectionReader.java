@@ -8,7 +8,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.function.Function;
 
-/** Reads the components of all records, including private ones. */
+/** Reads the components of Java records by reflection. It works for any record class, including private ones. */
 public final class ReflectionReader implements RecordReader {
     private static final MethodType READ = MethodType.methodType(Object.class, Object.class);
 

@@ -42,7 +42,8 @@ public final class Workers implements AutoCloseable {
             if (e.getCause() instanceof Error error) {
                 throw error;
             }
-            throw (RuntimeException) e.getCause(); // tasks throw no checked exceptions
+            // The cast is safe, because tasks cannot throw checked exceptions.
+            throw (RuntimeException) e.getCause();
         }
     }
 

@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.TimeUnit;
 
-/** A process that reads and writes lines. Used by one thread at a time, except for {@link #close}. */
+/**
+ * A child process with which the simulator exchanges lines of text over standard input and output. Only one thread at a
+ * time may use it, but any thread may call {@link #close}.
+ */
 final class ChildProcess implements AutoCloseable {
     private static final int MAX_LINE = 4 << 20;
     private static final int EXIT_SECONDS = 10;
@@ -27,7 +30,7 @@ final class ChildProcess implements AutoCloseable {
             out.write(bytes);
             out.flush();
         } catch (IOException e) {
-            throw exitedException();
+            throw awaitExitAndCreateException();
         }
     }
 
@@ -49,12 +52,12 @@ final class ChildProcess implements AutoCloseable {
             position = 0;
             limit = process.getInputStream().read(buffer);
             if (limit < 0) {
-                throw exitedException();
+                throw awaitExitAndCreateException();
             }
         }
     }
 
-    private EOFException exitedException() {
+    private EOFException awaitExitAndCreateException() {
         try {
             if (process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
                 return new EOFException("ended with status " + process.exitValue());
@@ -69,7 +72,9 @@ final class ChildProcess implements AutoCloseable {
     @Override
     public void close() {
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);
-        process.toHandle().destroyForcibly(); // not process.destroyForcibly(), which waits for a blocked writer
+        // Use the handle, because Process.destroyForcibly() would wait for a thread that is blocked writing to the
+        // process.
+        process.toHandle().destroyForcibly();
         for (ProcessHandle each : descendants) {
             each.destroyForcibly();
         }

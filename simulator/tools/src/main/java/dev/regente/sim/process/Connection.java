@@ -21,18 +21,18 @@ final class Connection implements AutoCloseable {
     static final int VERSION = 1;
 
     private static final Cleaner UNUSED_KERNELS = Cleaner.create();
-    private static final int MAX_QUESTIONS = 100_000;
+    private static final int MAX_ANSWERS_PER_EVENT = 100_000;
 
     private final String name;
     private final Consumer<String> warnings;
     private final List<ChildProcess> children = new ArrayList<>();
     private final Queue<Value> unused = new ConcurrentLinkedQueue<>();
-    private volatile String ended;
+    private volatile String endReason;
     private long kernels;
-    private int questions;
+    private int answerCount;
 
     /**
-     * Starts the processes; {@link #handshake} follows.
+     * Starts the process, and its twin if there is one. The caller must call {@link #handshake} next.
      *
      * @throws KernelFailure if the program cannot be started
      */
@@ -50,16 +50,16 @@ final class Connection implements AutoCloseable {
     }
 
     /**
-     * Waits until the program has loaded, and agrees on the version.
+     * Waits until the program has loaded, and checks that it speaks the same protocol version.
      *
-     * @throws KernelFailure if it reports an error, or speaks another protocol
+     * @throws KernelFailure if the program reports an error, or speaks another protocol
      */
     synchronized void handshake(String preamble) {
         write(preamble);
-        Value.Rec reply = request(request("hello").with("version", VERSION));
+        Value.Rec reply = sendRequest(createRequest("hello").with("version", VERSION));
         if (reply.has("error")) {
             close();
-            throw new KernelFailure(error(reply));
+            throw new KernelFailure(readError(reply));
         } else if (!Value.of(VERSION).equals(reply.fields().get("version"))) {
             throw abort(
                     "answers hello with " + JsonValues.write(reply) + ", and not with {\"version\":" + VERSION + "}");
@@ -67,26 +67,26 @@ final class Connection implements AutoCloseable {
     }
 
     /** Returns a request of this type, without other fields. */
-    static Value.Rec request(String type) {
+    static Value.Rec createRequest(String type) {
         return Value.rec("").with("type", type);
     }
 
-    /** Returns the text of a reply that has an error. */
-    static String error(Value.Rec reply) {
-        return KernelFailure.brief(reply.get("error").toString());
+    /** Returns the error message of a reply, shortened to one line. */
+    static String readError(Value.Rec reply) {
+        return KernelFailure.abbreviate(reply.get("error").toString());
     }
 
     /**
      * Allocates an id for a new kernel. After {@code owner} has been garbage-collected, the process is told to discard
      * that kernel.
      */
-    long newKernel(Object owner) {
+    long allocateKernelId(Object owner) {
         List<Value> gone = new ArrayList<>();
         for (Value each = unused.poll(); each != null; each = unused.poll()) {
             gone.add(each);
         }
         if (!gone.isEmpty()) {
-            request(request("forget").with("kernels", new Value.Seq(gone)));
+            sendRequest(createRequest("forget").with("kernels", new Value.Seq(gone)));
         }
         Value number = Value.of(++kernels);
         Queue<Value> queue = unused;
@@ -95,8 +95,8 @@ final class Connection implements AutoCloseable {
     }
 
     /** Sends a request, and returns the first reply. */
-    Value.Rec request(Value.Rec request) {
-        questions = 0;
+    Value.Rec sendRequest(Value.Rec request) {
+        answerCount = 0;
         return exchange(request);
     }
 
@@ -104,33 +104,36 @@ final class Connection implements AutoCloseable {
      * Sends the result of the {@code choose} or {@code persist} effect that ended the last reply, and returns the next
      * reply.
      */
-    Value.Rec answer(long answer) {
-        return exchange(answerOf(answer));
+    Value.Rec sendAnswer(long answer) {
+        return exchange(countAndCreateAnswer(answer));
     }
 
-    private Value.Rec answerOf(long answer) {
-        if (++questions > MAX_QUESTIONS) {
-            throw abort("chose or wrote more than " + MAX_QUESTIONS + " times in one event");
+    private Value.Rec countAndCreateAnswer(long answer) {
+        if (++answerCount > MAX_ANSWERS_PER_EVENT) {
+            throw abort("chose or wrote more than " + MAX_ANSWERS_PER_EVENT + " times in one event");
         }
-        return request("answer").with("answer", answer);
+        return createRequest("answer").with("answer", answer);
     }
 
     /** Returns the effects of a reply. */
-    static List<Value> effects(Value.Rec reply) {
+    static List<Value> readEffects(Value.Rec reply) {
         return reply.has("effects") ? reply.seq("effects") : List.of();
     }
 
-    /** Whether the last effect of a reply waits for an answer. */
+    /**
+     * Returns true if the reply ends with an effect ({@code choose} or {@code persist}) whose result the program is
+     * waiting for.
+     */
     static boolean awaitsAnswer(Value.Rec reply) {
-        List<Value> effects = effects(reply);
+        List<Value> effects = readEffects(reply);
         return !effects.isEmpty() && !reply.has("error") && needsAnswer(effects.get(effects.size() - 1));
     }
 
     static boolean needsAnswer(Value effect) {
-        return is(effect, "choose") || is(effect, "persist");
+        return isEffectOfType(effect, "choose") || isEffectOfType(effect, "persist");
     }
 
-    private static boolean is(Value effect, String type) {
+    private static boolean isEffectOfType(Value effect, String type) {
         return effect instanceof Value.Rec rec
                 && Value.of(type).equals(rec.fields().get("type"));
     }
@@ -139,20 +142,20 @@ final class Connection implements AutoCloseable {
         write(JsonValues.write(request) + "\n");
         try {
             byte[] line = children.get(0).readLine();
-            Value.Rec reply = parse(line);
+            Value.Rec reply = parseReply(line);
             if (reply.fields().get("warnings") instanceof Value.Seq texts) {
-                texts.items().forEach(text -> warnings.accept(KernelFailure.brief(text.toString())));
+                texts.items().forEach(text -> warnings.accept(KernelFailure.abbreviate(text.toString())));
             }
             byte[] twinLine = children.size() == 1 ? line : children.get(1).readLine();
-            return Arrays.equals(line, twinLine) ? reply : compare(reply, parse(twinLine));
+            return Arrays.equals(line, twinLine) ? reply : compareWithTwin(reply, parseReply(twinLine));
         } catch (IOException e) {
             throw abort(e.getMessage());
         }
     }
 
     private void write(String text) {
-        if (ended != null) {
-            throw new KernelFailure(ended, true);
+        if (endReason != null) {
+            throw new KernelFailure(endReason, true);
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         try {
@@ -164,9 +167,9 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    private static Value.Rec parse(byte[] line) throws IOException {
+    private static Value.Rec parseReply(byte[] line) throws IOException {
         try {
-            Value.Rec reply = JsonValues.object(JsonValues.read(line));
+            Value.Rec reply = JsonValues.asObject(JsonValues.read(line));
             if (reply.has("effects") && !(reply.get("effects") instanceof Value.Seq)) {
                 throw new IllegalArgumentException("effects is not an array");
             }
@@ -184,14 +187,14 @@ final class Connection implements AutoCloseable {
      * Returns the reply if the twin's reply is equivalent. Otherwise lets both processes finish the request, and
      * returns an error reply.
      */
-    private Value.Rec compare(Value.Rec reply, Value.Rec twin) throws IOException {
-        List<Value> own = comparableParts(reply);
-        List<Value> other = comparableParts(twin);
+    private Value.Rec compareWithTwin(Value.Rec reply, Value.Rec twin) throws IOException {
+        List<Value> own = extractComparableParts(reply);
+        List<Value> other = extractComparableParts(twin);
         if (own.equals(other) || (reply.has("error") && twin.has("error"))) {
             return reply;
         }
-        finish(children.get(0), reply);
-        finish(children.get(1), twin);
+        drainReplies(children.get(0), reply);
+        drainReplies(children.get(1), twin);
         int first = 0;
         while (own.get(first).equals(other.get(first))) {
             first++;
@@ -204,9 +207,9 @@ final class Connection implements AutoCloseable {
     }
 
     /** Returns the parts of a reply that must be equal in the twin, in order. Printed output is excluded. */
-    private static List<Value> comparableParts(Value.Rec reply) {
-        List<Value> parts = new ArrayList<>(effects(reply));
-        parts.removeIf(effect -> is(effect, "print"));
+    private static List<Value> extractComparableParts(Value.Rec reply) {
+        List<Value> parts = new ArrayList<>(readEffects(reply));
+        parts.removeIf(effect -> isEffectOfType(effect, "print"));
         if (reply.fields().get("state") instanceof Value.Rec state) {
             state.fields().forEach((field, value) -> parts.add(Value.rec("").with(field, value)));
         }
@@ -214,30 +217,30 @@ final class Connection implements AutoCloseable {
         return parts;
     }
 
-    private void finish(ChildProcess child, Value.Rec first) throws IOException {
-        for (Value.Rec reply = first; awaitsAnswer(reply); reply = parse(child.readLine())) {
-            child.write((JsonValues.write(answerOf(0)) + "\n").getBytes(StandardCharsets.UTF_8));
+    private void drainReplies(ChildProcess child, Value.Rec first) throws IOException {
+        for (Value.Rec reply = first; awaitsAnswer(reply); reply = parseReply(child.readLine())) {
+            child.write((JsonValues.write(countAndCreateAnswer(0)) + "\n").getBytes(StandardCharsets.UTF_8));
         }
     }
 
     /** Kills the process after a protocol violation or an I/O error, and returns the exception to throw. */
     KernelFailure abort(String what) {
-        if (ended == null) {
-            ended = KernelFailure.brief("the program " + name + " " + what);
+        if (endReason == null) {
+            endReason = KernelFailure.abbreviate("the program " + name + " " + what);
         }
         children.forEach(ChildProcess::close);
-        return new KernelFailure(ended, true);
+        return new KernelFailure(endReason, true);
     }
 
-    /** Returns why the process has ended; null while it runs. */
-    String ended() {
-        return ended;
+    /** Returns the reason why the process has ended, or null if it is still running. */
+    String endReason() {
+        return endReason;
     }
 
     @Override
     public void close() {
-        if (ended == null) {
-            ended = "the program " + name + " was stopped";
+        if (endReason == null) {
+            endReason = "the program " + name + " was stopped";
         }
         children.forEach(ChildProcess::close);
     }

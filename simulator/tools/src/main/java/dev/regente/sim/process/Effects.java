@@ -32,39 +32,39 @@ final class Effects {
     /**
      * Passes an effect to the host.
      *
-     * @return the answer to {@code choose} or {@code persist}; else 0
+     * @return the host's result for a {@code choose} or {@code persist} effect, and 0 for any other effect
      * @throws IllegalArgumentException if the value is not a valid effect, or the host rejects it
      */
     static long apply(Value value, Host<JsonMessage> host) {
-        Value.Rec effect = JsonValues.object(value);
-        String type = name(effect, "type");
+        Value.Rec effect = JsonValues.asObject(value);
+        String type = readName(effect, "type");
         switch (type) {
             case "send" ->
-                host.send(NodeId.of(JsonValues.integer(effect.get("to"))), new JsonMessage(effect.get("message")));
+                host.send(NodeId.of(JsonValues.asInt(effect.get("to"))), new JsonMessage(effect.get("message")));
             case "start-timer" ->
                 host.startTimer(
-                        name(effect, "timer"),
-                        JsonValues.number(effect.get("atLeast")),
-                        JsonValues.number(effect.get("atMost")));
-            case "stop-timer" -> host.stopTimer(name(effect, "timer"));
+                        readName(effect, "timer"),
+                        JsonValues.asLong(effect.get("atLeast")),
+                        JsonValues.asLong(effect.get("atMost")));
+            case "stop-timer" -> host.stopTimer(readName(effect, "timer"));
             case "persist" -> {
-                return host.persist(name(effect, "store"), effect.get("record"));
+                return host.persist(readName(effect, "store"), effect.get("record"));
             }
             case "choose" -> {
-                return host.choose(name(effect, "label"), JsonValues.integer(effect.get("n")));
+                return host.choose(readName(effect, "label"), JsonValues.asInt(effect.get("n")));
             }
-            case "publish" -> host.publish(notice(JsonValues.object(effect.get("notice"))));
-            case "explain" -> host.explain(explanation(effect));
+            case "publish" -> host.publish(parseNotice(JsonValues.asObject(effect.get("notice"))));
+            case "explain" -> host.explain(parseExplanation(effect));
             case "print" ->
-                host.explain(
-                        Explanation.of("prints", "text", KernelFailure.brief(JsonValues.string(effect.get("text")))));
+                host.explain(Explanation.of(
+                        "prints", "text", KernelFailure.abbreviate(JsonValues.asString(effect.get("text")))));
             default -> throw new IllegalArgumentException("there is no effect \"" + type + "\"");
         }
         return 0;
     }
 
-    private static String name(Value.Rec effect, String field) {
-        String name = JsonValues.string(effect.get(field));
+    private static String readName(Value.Rec effect, String field) {
+        String name = JsonValues.asString(effect.get(field));
         if (name.length() > MAX_NAME || name.startsWith("$") || name.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("the " + field + " name must have at most " + MAX_NAME
                     + " printable characters and must not begin with $, not \"" + name + "\"");
@@ -72,7 +72,7 @@ final class Effects {
         return name;
     }
 
-    private static Notice notice(Value.Rec notice) {
+    private static Notice parseNotice(Value.Rec notice) {
         notice.fields().forEach((field, value) -> {
             if (value.equals(JsonValues.NULL) && !field.equals("leader")) {
                 throw new IllegalArgumentException("the " + field + " of " + notice.name() + " is null");
@@ -81,14 +81,14 @@ final class Effects {
         return NOTICES.fromValue(notice, Notice.class);
     }
 
-    private static Explanation explanation(Value.Rec effect) {
-        Explanation explanation = Explanation.of(name(effect, "key"));
+    private static Explanation parseExplanation(Value.Rec effect) {
+        Explanation explanation = Explanation.of(readName(effect, "key"));
         if (effect.has("details")) {
             for (Map.Entry<String, Value> detail :
-                    JsonValues.object(effect.get("details")).fields().entrySet()) {
+                    JsonValues.asObject(effect.get("details")).fields().entrySet()) {
                 explanation = explanation.with(
-                        KernelFailure.brief(detail.getKey()),
-                        KernelFailure.brief(detail.getValue().toString()));
+                        KernelFailure.abbreviate(detail.getKey()),
+                        KernelFailure.abbreviate(detail.getValue().toString()));
             }
         }
         return explanation;

@@ -13,12 +13,12 @@ public record JsonMessage(Value content) implements CountedMessage {
         return content instanceof Value.Rec rec
                         && !rec.name().isEmpty()
                         && !rec.name().startsWith("$")
-                ? KernelFailure.brief(rec.name())
+                ? KernelFailure.abbreviate(rec.name())
                 : "message";
     }
 
     @Override
     public String toString() {
-        return KernelFailure.brief(content.toString());
+        return KernelFailure.abbreviate(content.toString());
     }
 }

@@ -24,14 +24,15 @@ import java.util.regex.Pattern;
  * Converts the JSON of the kernel protocol to a {@link Value} and back, without loss. JSON texts with the same meaning
  * give equal values, and a value gives one canonical text.
  *
- * <p>{@code Value} has no booleans, null or floating-point numbers. They become the texts\n * {@code true}, {@code
- * null} or {@code 0.5}, which read well in a trace. A string that looks like one of them gets a leading quotation mark.
+ * <p>{@code Value} has no booleans, null or floating-point numbers, so these are represented as text values such as
+ * {@code true}, {@code null} or {@code 0.5}, which are easy to read in a trace. To avoid ambiguity, a JSON string that
+ * looks like one of them is prefixed with a quotation mark.
  */
 public final class JsonValues {
     /** JSON's {@code null}. */
     public static final Value NULL = Value.of("null");
 
-    /** The field with the name of an object's type. */
+    /** The name of the JSON field that holds an object's type name. */
     static final String TYPE = "$type";
 
     private static final String ITEMS = "items";
@@ -76,20 +77,22 @@ public final class JsonValues {
                 text + (text.contains(".") ? "" : ".0") + (plain ? "" : (exponent < 0 ? "E" : "E+") + exponent));
     }
 
-    /** Returns a set, in which neither order nor repetition has a meaning. */
-    static Value set(List<Value> items) {
+    /**
+     * Creates a {@code $set} value. The items are sorted and duplicates removed, so that equal sets give equal values.
+     */
+    static Value createSet(List<Value> items) {
         Map<String, Value> sorted = new TreeMap<>();
         items.forEach(item -> sorted.put(write(item), item));
-        return tagged("$set", List.copyOf(sorted.values()));
+        return createTagged("$set", List.copyOf(sorted.values()));
     }
 
     /** Returns a {@code $tuple}, {@code $set} or {@code $map} with these items. */
-    static Value tagged(String tag, List<Value> items) {
+    static Value createTagged(String tag, List<Value> items) {
         return new Value.Rec(tag, Map.of(ITEMS, new Value.Seq(items)));
     }
 
     /** Returns the items of an array, a tuple or a set, or the pairs of a map. */
-    static List<Value> items(Value value) {
+    static List<Value> asList(Value value) {
         if (value instanceof Value.Seq seq) {
             return seq.items();
         } else if (value instanceof Value.Rec rec && rec.name().startsWith("$")) {
@@ -99,7 +102,7 @@ public final class JsonValues {
     }
 
     /** Converts a value to a string, or throws {@code IllegalArgumentException} if it has another type. */
-    public static String string(Value value) {
+    public static String asString(Value value) {
         if (value instanceof Value.Text text && !isLiteral(text.value())) {
             return text.value().startsWith("\"") ? text.value().substring(1) : text.value();
         }
@@ -107,7 +110,7 @@ public final class JsonValues {
     }
 
     /** Converts a value to a {@code long}. */
-    static long number(Value value) {
+    static long asLong(Value value) {
         if (value instanceof Value.Num number) {
             return number.value();
         }
@@ -115,8 +118,8 @@ public final class JsonValues {
     }
 
     /** Converts a value to an {@code int}. */
-    static int integer(Value value) {
-        long number = number(value);
+    static int asInt(Value value) {
+        long number = asLong(value);
         if (number != (int) number) {
             throw typeMismatch(value, "a number of 32 bits");
         }
@@ -124,14 +127,14 @@ public final class JsonValues {
     }
 
     /** Converts an integer or floating-point value to a {@code double}. */
-    static double real(Value value) {
+    static double asDouble(Value value) {
         return value instanceof Value.Text text && isLiteral(text.value()) && !WORDS.contains(text.value())
                 ? Double.parseDouble(text.value())
-                : (double) number(value);
+                : (double) asLong(value);
     }
 
     /** Converts a value to a {@code boolean}. */
-    static boolean flag(Value value) {
+    static boolean asBoolean(Value value) {
         if (!value.equals(of(true)) && !value.equals(of(false))) {
             throw typeMismatch(value, "true or false");
         }
@@ -139,7 +142,7 @@ public final class JsonValues {
     }
 
     /** Converts a value to a JSON object. */
-    static Value.Rec object(Value value) {
+    static Value.Rec asObject(Value value) {
         if (value instanceof Value.Rec rec && !rec.name().startsWith("$")) {
             return rec;
         }
@@ -147,7 +150,7 @@ public final class JsonValues {
     }
 
     private static IllegalArgumentException typeMismatch(Value value, String expected) {
-        return new IllegalArgumentException(KernelFailure.brief(write(value)) + " is not " + expected);
+        return new IllegalArgumentException(KernelFailure.abbreviate(write(value)) + " is not " + expected);
     }
 
     private static boolean isLiteral(String text) {
@@ -171,7 +174,7 @@ public final class JsonValues {
             }
             return value;
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(KernelFailure.brief(e.getOriginalMessage()), e);
+            throw new IllegalArgumentException(KernelFailure.abbreviate(e.getOriginalMessage()), e);
         } catch (java.io.CharConversionException e) {
             throw new IllegalArgumentException("it is not UTF-8", e);
         } catch (IOException e) {
@@ -199,15 +202,15 @@ public final class JsonValues {
                 for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                     fields.put(name, read(parser, parser.nextToken()));
                 }
-                yield object(fields);
+                yield asObject(fields);
             }
             default -> Value.of(token.asString());
         };
     }
 
-    private static Value object(NavigableMap<String, Value> fields) {
+    private static Value asObject(NavigableMap<String, Value> fields) {
         Value type = fields.remove(TYPE);
-        String name = type == null ? "" : string(type);
+        String name = type == null ? "" : asString(type);
         String tag = fields.ceilingKey("$");
         if (!name.startsWith("$") && (tag == null || !tag.startsWith("$"))) {
             return new Value.Rec(name, fields);
@@ -216,18 +219,18 @@ public final class JsonValues {
         }
         Value content = fields.get(tag);
         return switch (tag) {
-            case "$int" -> Value.of(Long.parseLong(string(content)));
-            case "$float" -> of(Double.parseDouble(string(content)));
-            case "$bytes" -> Value.of(HexFormat.of().parseHex(string(content)));
-            case "$set" -> set(items(content));
-            case "$tuple" -> tagged(tag, items(content));
+            case "$int" -> Value.of(Long.parseLong(asString(content)));
+            case "$float" -> of(Double.parseDouble(asString(content)));
+            case "$bytes" -> Value.of(HexFormat.of().parseHex(asString(content)));
+            case "$set" -> createSet(asList(content));
+            case "$tuple" -> createTagged(tag, asList(content));
             case "$map" -> {
-                for (Value pair : items(content)) {
+                for (Value pair : asList(content)) {
                     if (!(pair instanceof Value.Seq seq) || seq.items().size() != 2) {
                         throw typeMismatch(pair, "a key and a value");
                     }
                 }
-                yield tagged(tag, items(content));
+                yield createTagged(tag, asList(content));
             }
             default -> throw new IllegalArgumentException("names that begin with $ are reserved: " + tag);
         };
@@ -250,7 +253,7 @@ public final class JsonValues {
             } else if (isLiteral(text.value())) {
                 json.append(text.value());
             } else {
-                quote(string(text), json);
+                appendQuoted(asString(text), json);
             }
         } else if (value instanceof Value.Bytes bytes) {
             json.append("{\"$bytes\":\"")
@@ -270,21 +273,21 @@ public final class JsonValues {
     private static void write(Value.Rec rec, StringBuilder json) {
         int empty = json.append('{').length();
         if (rec.name().startsWith("$")) {
-            write(rec.get(ITEMS), quote(rec.name(), json).append(':'));
+            write(rec.get(ITEMS), appendQuoted(rec.name(), json).append(':'));
         } else {
             if (!rec.name().isEmpty()) {
-                quote(rec.name(), quote(TYPE, json).append(':'));
+                appendQuoted(rec.name(), appendQuoted(TYPE, json).append(':'));
             }
             rec.fields()
                     .forEach((name, field) -> write(
                             field,
-                            quote(name, json.append(json.length() == empty ? "" : ","))
+                            appendQuoted(name, json.append(json.length() == empty ? "" : ","))
                                     .append(':')));
         }
         json.append('}');
     }
 
-    private static StringBuilder quote(String text, StringBuilder json) {
+    private static StringBuilder appendQuoted(String text, StringBuilder json) {
         json.append('"');
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

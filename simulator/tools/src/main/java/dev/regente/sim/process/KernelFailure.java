@@ -7,30 +7,31 @@ package dev.regente.sim.process;
 public final class KernelFailure extends RuntimeException {
     private static final int MAX_TEXT = 600;
 
-    private final boolean end;
+    private final boolean processEnded;
 
     KernelFailure(String text) {
         this(text, false);
     }
 
-    KernelFailure(String text, boolean end) {
+    KernelFailure(String text, boolean processEnded) {
         super(text, null, false, false);
-        this.end = end;
+        this.processEnded = processEnded;
     }
 
     /** Returns true if the process exited or was killed, and false if the program itself reported the error. */
     public boolean isEnd() {
-        return end;
+        return processEnded;
     }
 
-    /** Returns a program's text as one short line without control characters. */
-    static String brief(String text) {
+    /** Shortens text from an external program to one line without control characters, for use in messages. */
+    static String abbreviate(String text) {
         String line = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
         return line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}]+", " ");
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // the simulator reports an exception by this text
+    // The simulator reports exceptions with toString(), and the class name would mean nothing to the program's author.
+    @SuppressWarnings("OverrideThrowableToString")
     public String toString() {
         return getMessage();
     }

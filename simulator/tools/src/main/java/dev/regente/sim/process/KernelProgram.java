@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * An external program whose processes run kernels. A process is started when a thread first needs it, runs all nodes of
- * many runs, and is replaced if it exits. Thread-safe.
+ * A kernel implemented as an external program, for example in Python, together with the pool of processes that run it.
+ * A process is started when a thread first needs it, hosts all nodes of many runs, and is replaced if it exits.
+ * Thread-safe.
  */
 public final class KernelProgram implements AutoCloseable {
     private static final int MAX_WARNINGS = 20;
@@ -19,38 +20,42 @@ public final class KernelProgram implements AutoCloseable {
     private final Set<String> warnings = new ConcurrentSkipListSet<>();
     private final AtomicReferenceArray<Connection> connections;
     private final AtomicInteger threads = new AtomicInteger();
-    private final ThreadLocal<Integer> place;
+    private final ThreadLocal<Integer> processIndex;
     private volatile boolean closed;
 
     /**
-     * Creates a program that uses at most this many processes, not counting twins (see {@link Launch}). Threads are
-     * assigned to the processes round-robin.
+     * Creates a program that uses at most the given number of processes, not counting the second processes that check
+     * for determinism (see {@link Launch#twin}). Threads are assigned to the processes round-robin.
      */
-    @SuppressWarnings("ThreadLocalUsage") // each program spreads threads over its own processes
+    // The ThreadLocal is not static, because each program assigns threads to its own processes.
+    @SuppressWarnings("ThreadLocalUsage")
     public KernelProgram(Launch launch, int processes) {
         this.launch = launch;
         this.connections = new AtomicReferenceArray<>(processes);
-        this.place = ThreadLocal.withInitial(() -> Math.floorMod(threads.getAndIncrement(), processes));
+        this.processIndex = ThreadLocal.withInitial(() -> Math.floorMod(threads.getAndIncrement(), processes));
     }
 
     /**
-     * Starts the process of this thread unless it runs, and waits until it is ready.
+     * Starts the calling thread's process if it is not running, and waits until it is ready.
      *
      * @throws KernelFailure if the program does not start, such as after a syntax error
      */
     public void start() {
-        connection();
+        getOrStartConnection();
     }
 
-    /** Returns a kernel for a node. Its methods block, and throw {@link KernelFailure} for an error of the program. */
+    /**
+     * Creates a kernel for a node. The kernel's methods block until the process replies, and throw {@link
+     * KernelFailure} if the program fails.
+     */
     public Kernel<JsonMessage> kernel(Setting setting) {
         return new RemoteKernel(this, setting);
     }
 
-    /** Returns why the process of this thread has ended; null if it runs, or was never started. */
+    /** Returns the reason why the calling thread's process has ended, or null if it is running or was never started. */
     public String ended() {
-        Connection connection = connections.get(place.get());
-        return connection == null ? null : connection.ended();
+        Connection connection = connections.get(processIndex.get());
+        return connection == null ? null : connection.endReason();
     }
 
     /** Returns the warnings that the processes have sent so far, sorted. */
@@ -58,22 +63,22 @@ public final class KernelProgram implements AutoCloseable {
         return List.copyOf(warnings);
     }
 
-    private void warn(String text) {
+    private void recordWarning(String text) {
         if (warnings.size() < MAX_WARNINGS) {
             warnings.add(text);
         }
     }
 
-    /** How the program is started. */
+    /** Returns the description of how the program is started. */
     public Launch launch() {
         return launch;
     }
 
-    synchronized Connection connection() {
-        Connection connection = connections.get(place.get());
-        if (connection == null || connection.ended() != null) {
-            connection = new Connection(launch, this::warn);
-            connections.set(place.get(), connection);
+    synchronized Connection getOrStartConnection() {
+        Connection connection = connections.get(processIndex.get());
+        if (connection == null || connection.endReason() != null) {
+            connection = new Connection(launch, this::recordWarning);
+            connections.set(processIndex.get(), connection);
             if (closed) {
                 connection.close();
             }
@@ -82,7 +87,7 @@ public final class KernelProgram implements AutoCloseable {
         return connection;
     }
 
-    /** Kills all processes, also while other threads wait for them. */
+    /** Kills all processes, even if other threads are waiting for their replies. */
     @Override
     public void close() {
         closed = true;

@@ -3,13 +3,14 @@ package dev.regente.sim.process;
 import java.io.IOException;
 
 /**
- * How to start the program of a kernel.
+ * Describes how to start an external program that implements a kernel.
  *
- * @param name of the program, for messages
+ * @param name the name of the program, for messages
  * @param starter starts a process with pipes for standard input and output
- * @param preamble what the process reads before the protocol begins; may be empty
- * @param twin whether a second process gets the same requests, and must give the same replies
- * @param digest changes when the program changes
+ * @param preamble the text that is sent to the process before the protocol begins; may be empty
+ * @param twin whether to check for determinism with a second process, which gets the same requests and must give the
+ *     same replies
+ * @param digest a hash of the program, which changes when the program changes
  */
 public record Launch(String name, Starter starter, String preamble, boolean twin, String digest) {
 
@@ -17,8 +18,8 @@ public record Launch(String name, Starter starter, String preamble, boolean twin
     @FunctionalInterface
     public interface Starter {
         /**
-         * Starts the process. If {@code twin} is true, starts it with different settings that must not affect the
-         * kernel, such as another hash seed.
+         * Starts the process. If {@code twin} is true, the process is the second one, and must be started with
+         * different settings that should not affect the kernel, such as another hash seed.
          */
         Process start(boolean twin) throws IOException;
     }

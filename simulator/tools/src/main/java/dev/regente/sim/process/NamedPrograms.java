@@ -42,10 +42,10 @@ public final class NamedPrograms implements AutoCloseable {
     }
 
     /**
-     * Reads the values of {@code --kernel}: {@code FILE.py}, {@code NAME=FILE.py} or {@code NAME=COMMAND}. Starts no
-     * kernel yet.
+     * Parses the values of {@code --kernel} and makes the programs visible to the calling thread, without starting
+     * them. Each value is {@code FILE.py}, {@code NAME=FILE.py} or {@code NAME=COMMAND}.
      *
-     * @throws ScenarioException if one is wrong
+     * @throws ScenarioException if a value is invalid
      */
     public static NamedPrograms open(List<String> options) {
         NamedPrograms all = new NamedPrograms(options);
@@ -58,7 +58,7 @@ public final class NamedPrograms implements AutoCloseable {
                         "--kernel must be a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
                                 + option + "\"");
             }
-            Launch launch = python ? python(Path.of(program)) : command(program);
+            Launch launch = python ? createPythonLaunch(Path.of(program)) : createCommandLaunch(program);
             String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
             int processes = Runtime.getRuntime().availableProcessors();
             if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
@@ -72,18 +72,18 @@ public final class NamedPrograms implements AutoCloseable {
         return all;
     }
 
-    private static Launch python(Path file) {
+    private static Launch createPythonLaunch(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new ScenarioException("--kernel: there is no file " + file);
         }
         Map<String, String> files = PythonImports.of(
                 file.getFileName().toString(),
-                source(file),
-                name -> Files.isRegularFile(file.resolveSibling(name)) ? source(file.resolveSibling(name)) : null);
-        return Python.find().launch(files, "", false, NamedPrograms::builder);
+                readSource(file),
+                name -> Files.isRegularFile(file.resolveSibling(name)) ? readSource(file.resolveSibling(name)) : null);
+        return Python.find().launch(files, "", false, NamedPrograms::createProcessBuilder);
     }
 
-    private static String source(Path file) {
+    private static String readSource(Path file) {
         try {
             if (Files.size(file) > MAX_SOURCE) {
                 throw new ScenarioException(file + " has more than " + MAX_SOURCE / 1_000_000 + " MB");
@@ -96,17 +96,20 @@ public final class NamedPrograms implements AutoCloseable {
         }
     }
 
-    /** Splits a command at spaces outside of quotation marks. No shell reads it. */
-    private static Launch command(String text) {
+    /**
+     * Creates the launch for a command line. The text is split at spaces outside quotation marks, and is not
+     * interpreted by a shell.
+     */
+    private static Launch createCommandLaunch(String text) {
         List<String> words = new ArrayList<>();
         StringBuilder content = new StringBuilder();
         for (Matcher word = WORD.matcher(text); word.find(); ) {
             String next = word.group(word.group(1) != null ? 1 : word.group(2) != null ? 2 : 3);
             words.add(next);
-            content.append(isFile(next) ? digest(Path.of(next)) : next).append('\0');
+            content.append(isFile(next) ? computeDigest(Path.of(next)) : next).append('\0');
         }
         String digest = Sha256.of(content.toString().getBytes(StandardCharsets.UTF_8));
-        return new Launch(text, twin -> builder(words).start(), "", false, digest);
+        return new Launch(text, twin -> createProcessBuilder(words).start(), "", false, digest);
     }
 
     private static boolean isFile(String word) {
@@ -117,7 +120,7 @@ public final class NamedPrograms implements AutoCloseable {
         }
     }
 
-    private static String digest(Path file) {
+    private static String computeDigest(Path file) {
         try {
             long size = Files.size(file);
             return size > MAX_DIGESTED ? Long.toString(size) : Sha256.of(Files.readAllBytes(file));
@@ -126,16 +129,16 @@ public final class NamedPrograms implements AutoCloseable {
         }
     }
 
-    private static ProcessBuilder builder(List<String> command) {
+    private static ProcessBuilder createProcessBuilder(List<String> command) {
         return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
     }
 
     /**
-     * Returns the program with this name, started.
+     * Returns the program with the given name, after starting it if necessary.
      *
-     * @throws ScenarioException if the command line names none, or it does not start
+     * @throws ScenarioException if no {@code --kernel} option defines the program, or the program cannot be started
      */
-    public static KernelProgram find(String name) {
+    public static KernelProgram findAndStart(String name) {
         NamedPrograms all = OPEN.get();
         KernelProgram program = all == null ? null : all.programs.get(name);
         if (program == null) {
@@ -158,10 +161,8 @@ public final class NamedPrograms implements AutoCloseable {
         return all == null ? List.of() : all.options;
     }
 
-    /**
-     * Returns the words of another command of {@code sim}, followed by the {@code --kernel} options of the running one.
-     */
-    public static String[] withOptions(String... words) {
+    /** Returns the given command-line arguments, followed by the {@code --kernel} options of the running command. */
+    public static String[] appendKernelOptions(String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         options().forEach(program -> all.addAll(List.of("--kernel", program)));
         return all.toArray(new String[0]);
@@ -177,7 +178,7 @@ public final class NamedPrograms implements AutoCloseable {
     /**
      * Returns a warning for each program that no scenario used, so that nobody assumes that the verdict applies to it.
      */
-    public List<String> unused() {
+    public List<String> describeUnusedPrograms() {
         return programs.keySet().stream()
                 .filter(name -> !used.contains(name))
                 .map(name -> "the program " + name
@@ -198,7 +199,7 @@ public final class NamedPrograms implements AutoCloseable {
             try {
                 Runtime.getRuntime().removeShutdownHook(atExit);
             } catch (IllegalStateException e) {
-                // the JVM is ending
+                // The JVM is already shutting down, so the hook cannot be removed.
             }
         }
     }

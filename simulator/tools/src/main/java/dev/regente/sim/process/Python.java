@@ -16,14 +16,14 @@ import java.util.function.Function;
 /**
  * A Python installation, used to run kernels that are written with the {@code regente.py} module.
  *
- * @param executable the interpreter, without a launcher such as {@code py} or that of pyenv
- * @param prefix the directory below which its standard library lies
+ * @param executable the path of the interpreter itself, not of a launcher such as {@code py} or a pyenv shim
+ * @param prefix the directory that contains the installation's standard library
  */
 public record Python(Path executable, Path prefix) {
     /** The environment variable that names the interpreter. */
     public static final String VARIABLE = "REGENTE_PYTHON";
 
-    /** The name of the package's file. */
+    /** The file name of the Python module that kernels import. */
     public static final String PACKAGE = "regente.py";
 
     private static final String PROBE = "import json,sys;sys.exit(1) if sys.version_info<(3,9) else"
@@ -38,7 +38,8 @@ public record Python(Path executable, Path prefix) {
             + "exec(compile(p,'regente.py','exec'),vars(m));m._serve(dict(f),k,c)";
 
     /**
-     * Finds Python 3.9 or later: the one that {@value #VARIABLE} names, else on the PATH.
+     * Finds Python 3.9 or later. Uses the interpreter that {@value #VARIABLE} names or, if that variable is not set,
+     * searches the PATH.
      *
      * @throws ScenarioException if there is none; the message says what to install
      */
@@ -47,7 +48,7 @@ public record Python(Path executable, Path prefix) {
     }
 
     static Python find(String named, boolean windows, Function<List<String>, ProcessBuilder> builder) {
-        for (List<String> command : candidates(named, windows)) {
+        for (List<String> command : listCandidateCommands(named, windows)) {
             Python found = probe(command, builder);
             if (found != null) {
                 return found;
@@ -64,7 +65,7 @@ public record Python(Path executable, Path prefix) {
      * Returns the commands to try. On Windows, {@code python3} is usually a stub that opens the Microsoft Store, and
      * fails the probe.
      */
-    private static List<List<String>> candidates(String named, boolean windows) {
+    private static List<List<String>> listCandidateCommands(String named, boolean windows) {
         if (named != null && !named.isEmpty()) {
             return List.of(List.of(named));
         }
@@ -82,26 +83,30 @@ public record Python(Path executable, Path prefix) {
                     .start();
             process.getOutputStream().close();
             try (ChildProcess child = new ChildProcess(process)) {
-                List<Value> paths = JsonValues.items(JsonValues.read(child.readLine()));
-                return new Python(Path.of(JsonValues.string(paths.get(0))), Path.of(JsonValues.string(paths.get(1))));
+                List<Value> paths = JsonValues.asList(JsonValues.read(child.readLine()));
+                return new Python(
+                        Path.of(JsonValues.asString(paths.get(0))), Path.of(JsonValues.asString(paths.get(1))));
             }
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
-            return null; // not installed, too old, or another program
+            // The command does not exist, is too old a Python, or is not Python at all.
+            return null;
         }
     }
 
-    /** Returns the text of the package. */
+    /** Returns the source code of {@code regente.py}. */
     public static String packageText() {
         return Resources.text(Python.class, PACKAGE);
     }
 
     /**
-     * Returns how to start a kernel. It runs under a fixed hash seed, and its twin under another one.
+     * Describes how to start a Python kernel. The kernel runs with a fixed hash seed. A second process runs it with
+     * another seed, to detect code that depends on hash order.
      *
-     * @param files the texts by file name, such as {@code bully.py}; the first has the kernel
-     * @param kernel the name of its class; empty for the only one
-     * @param confined whether it gets only the standard library and, on Linux, limited memory and no new processes
-     * @param builder prepares a process for a command
+     * @param files the source code by file name, such as {@code bully.py}; the first file contains the kernel
+     * @param kernel the name of the kernel's class, or an empty string if the file has only one kernel class
+     * @param confined whether to restrict the kernel to the standard library and, on Linux, to limit its memory and
+     *     forbid new processes
+     * @param builder creates the {@link ProcessBuilder} for a command
      */
     public Launch launch(
             Map<String, String> files,

@@ -15,7 +15,8 @@ public final class PythonImports {
      * Returns the sources of a file and of all files that it imports, directly or not, by file name. The given file
      * comes first. A local copy of {@code regente.py} is skipped.
      *
-     * @param beside returns the text of a file in the same directory; null if there is none
+     * @param beside a function that returns the content of a file in the same directory, or null if there is no such
+     *     file
      */
     public static Map<String, String> of(String name, String text, UnaryOperator<String> beside) {
         Map<String, String> files = new LinkedHashMap<>(Map.of(name, text));

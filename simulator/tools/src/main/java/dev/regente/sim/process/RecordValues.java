@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Converts records to values of the kernel protocol and back: an object with the record's simple name as its {@code
- * $type}, and a field for each component. Components may be numbers, texts, nodes, enums, values, arrays, collections,
- * maps, optionals and other records. Creates records of the given classes only. Thread-safe.
+ * Converts Java records to values of the protocol for external kernels, and back. A record becomes a JSON object with
+ * the record's simple name as its {@code $type} and one field per component. Components may be numbers, strings, node
+ * ids, enums, {@link Value}s, arrays, collections, maps, optionals and other records. Only the classes given to the
+ * constructor are ever instantiated. Thread-safe.
  */
 public final class RecordValues {
     private final Map<String, List<Class<?>>> known = new TreeMap<>();
@@ -44,7 +45,7 @@ public final class RecordValues {
     /**
      * Returns an object as a value.
      *
-     * @throws IllegalArgumentException if it contains an object of another kind
+     * @throws IllegalArgumentException if the object is or contains an object of an unsupported type
      */
     public static Value toValue(Object object) {
         if (object == null) {
@@ -78,7 +79,7 @@ public final class RecordValues {
             return Value.seq(all, RecordValues::toValue);
         } else if (object instanceof Map<?, ?> map) {
             map.forEach((key, item) -> items.add(new Value.Seq(List.of(toValue(key), toValue(item)))));
-            return JsonValues.tagged("$map", items);
+            return JsonValues.createTagged("$map", items);
         } else if (object.getClass().isArray()) {
             for (int i = 0; i < Array.getLength(object); i++) {
                 items.add(toValue(Array.get(object, i)));
@@ -109,50 +110,51 @@ public final class RecordValues {
     public <T> T fromValue(Value value, Class<T> type) {
         Object object = convert(value, type);
         if (!type.isInstance(object)) {
-            throw new IllegalArgumentException(KernelFailure.brief(value + " is not a valid " + type.getSimpleName()));
+            throw new IllegalArgumentException(
+                    KernelFailure.abbreviate(value + " is not a valid " + type.getSimpleName()));
         }
         return type.cast(object);
     }
 
     private Object convert(Value value, Type wanted) {
-        Class<?> type = rawClass(wanted);
+        Class<?> type = toRawClass(wanted);
         if (type == Optional.class) {
-            return Optional.ofNullable(convert(value, typeArgument(wanted, 0)));
+            return Optional.ofNullable(convert(value, getTypeArgument(wanted, 0)));
         } else if (value.equals(JsonValues.NULL) && !type.isPrimitive()) {
             return null;
         } else if (type == NodeId.class) {
-            return NodeId.of(JsonValues.integer(value));
+            return NodeId.of(JsonValues.asInt(value));
         } else if (value instanceof Value.Bytes bytes && Value.class.isAssignableFrom(type)) {
             return ValueCodec.decode(bytes);
         } else if (type.isEnum() && value instanceof Value.Text) {
-            return constant(type, value);
+            return findEnumConstant(type, value);
         } else if (type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
-            return convertContainer(JsonValues.items(value), type, wanted);
+            return convertContainer(JsonValues.asList(value), type, wanted);
         } else if (value instanceof Value.Rec rec) {
-            return convertTyped(rec, type);
+            return convertRecordOrEnum(rec, type);
         }
         return convertScalar(value, type);
     }
 
     private static Object convertScalar(Value value, Class<?> type) {
         if (type == long.class || type == Long.class) {
-            return JsonValues.number(value);
+            return JsonValues.asLong(value);
         } else if (type == short.class || type == Short.class) {
-            return (short) JsonValues.integer(value);
+            return (short) JsonValues.asInt(value);
         } else if (type == byte.class || type == Byte.class) {
-            return (byte) JsonValues.integer(value);
+            return (byte) JsonValues.asInt(value);
         } else if (type == double.class || type == Double.class) {
-            return JsonValues.real(value);
+            return JsonValues.asDouble(value);
         } else if (type == float.class || type == Float.class) {
-            return (float) JsonValues.real(value);
+            return (float) JsonValues.asDouble(value);
         } else if (type == boolean.class || type == Boolean.class) {
-            return JsonValues.flag(value);
+            return JsonValues.asBoolean(value);
         } else if (type == char.class || type == Character.class) {
-            return (JsonValues.string(value) + " ").charAt(0);
+            return (JsonValues.asString(value) + " ").charAt(0);
         } else if (type == int.class || type == Integer.class || value instanceof Value.Num) {
-            return JsonValues.integer(value);
+            return JsonValues.asInt(value);
         }
-        return JsonValues.string(value);
+        return JsonValues.asString(value);
     }
 
     private Object convertContainer(List<Value> items, Class<?> type, Type wanted) {
@@ -165,30 +167,32 @@ public final class RecordValues {
         } else if (Map.class.isAssignableFrom(type)) {
             Map<Object, Object> map = SortedMap.class.isAssignableFrom(type) ? new TreeMap<>() : new LinkedHashMap<>();
             for (Value pair : items) {
-                List<Value> both = JsonValues.items(pair);
-                map.put(convert(both.get(0), typeArgument(wanted, 0)), convert(both.get(1), typeArgument(wanted, 1)));
+                List<Value> both = JsonValues.asList(pair);
+                map.put(
+                        convert(both.get(0), getTypeArgument(wanted, 0)),
+                        convert(both.get(1), getTypeArgument(wanted, 1)));
             }
             return map;
         }
         Collection<Object> all = SortedSet.class.isAssignableFrom(type)
                 ? new TreeSet<>()
                 : type.isAssignableFrom(ArrayList.class) ? new ArrayList<>() : new LinkedHashSet<>();
-        items.forEach(item -> all.add(convert(item, typeArgument(wanted, 0))));
+        items.forEach(item -> all.add(convert(item, getTypeArgument(wanted, 0))));
         return all;
     }
 
-    private Object convertTyped(Value.Rec rec, Class<?> wanted) {
+    private Object convertRecordOrEnum(Value.Rec rec, Class<?> wanted) {
         List<Class<?>> found = known.getOrDefault(rec.name(), List.of()).stream()
                 .filter(wanted::isAssignableFrom)
                 .toList();
         if (found.size() != 1) {
             throw new IllegalArgumentException(
-                    KernelFailure.brief("there is " + (found.isEmpty() ? "no" : "more than one") + " $type \""
+                    KernelFailure.abbreviate("there is " + (found.isEmpty() ? "no" : "more than one") + " $type \""
                             + rec.name() + "\"; the known types are " + known.keySet()));
         }
         Class<?> type = found.get(0);
         if (type.isEnum()) {
-            return constant(type, rec.get("name"));
+            return findEnumConstant(type, rec.get("name"));
         }
         RecordComponent[] components = type.getRecordComponents();
         Class<?>[] types = new Class<?>[components.length];
@@ -208,26 +212,26 @@ public final class RecordValues {
         }
     }
 
-    private static Object constant(Class<?> type, Value name) {
+    private static Object findEnumConstant(Class<?> type, Value name) {
         for (Object constant : type.getEnumConstants()) {
-            if (((Enum<?>) constant).name().equals(JsonValues.string(name))) {
+            if (((Enum<?>) constant).name().equals(JsonValues.asString(name))) {
                 return constant;
             }
         }
         throw new IllegalArgumentException(
-                KernelFailure.brief(name + " is none of " + List.of(type.getEnumConstants())));
+                KernelFailure.abbreviate(name + " is none of " + List.of(type.getEnumConstants())));
     }
 
-    private static Class<?> rawClass(Type type) {
+    private static Class<?> toRawClass(Type type) {
         if (type instanceof WildcardType wildcard) {
-            return rawClass(wildcard.getUpperBounds()[0]);
+            return toRawClass(wildcard.getUpperBounds()[0]);
         } else if (type instanceof ParameterizedType generic) {
             return (Class<?>) generic.getRawType();
         }
         return type instanceof Class<?> plain ? plain : Object.class;
     }
 
-    private static Type typeArgument(Type type, int index) {
+    private static Type getTypeArgument(Type type, int index) {
         return type instanceof ParameterizedType generic ? generic.getActualTypeArguments()[index] : Object.class;
     }
 }

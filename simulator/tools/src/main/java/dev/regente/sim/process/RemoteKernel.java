@@ -32,7 +32,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         try {
             synchronized (connect()) {
                 if (stale) {
-                    requireNoError(connection.request(request("restore").with("state", state)));
+                    requireNoError(connection.sendRequest(request("restore").with("state", state)));
                 }
                 stale = false;
                 state = null;
@@ -49,10 +49,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
      */
     private void handle(Value.Rec event, Host<JsonMessage> host) {
         RuntimeException refused = null;
-        Value.Rec reply = connection.request(event);
+        Value.Rec reply = connection.sendRequest(event);
         while (true) {
             long answer = 0;
-            List<Value> effects = Connection.effects(reply);
+            List<Value> effects = Connection.readEffects(reply);
             for (int i = 0; i < effects.size() && refused == null; i++) {
                 if (i < effects.size() - 1 && Connection.needsAnswer(effects.get(i))) {
                     throw connection.abort(
@@ -61,7 +61,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
                 try {
                     answer = Effects.apply(effects.get(i), host);
                 } catch (IllegalArgumentException | IllegalStateException e) {
-                    refused = new KernelFailure(KernelFailure.brief(String.valueOf(e.getMessage())));
+                    refused = new KernelFailure(KernelFailure.abbreviate(String.valueOf(e.getMessage())));
                 } catch (RuntimeException e) {
                     refused = e;
                 }
@@ -69,7 +69,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             if (!Connection.awaitsAnswer(reply)) {
                 break;
             }
-            reply = connection.answer(answer);
+            reply = connection.sendAnswer(answer);
         }
         if (refused != null) {
             throw refused;
@@ -81,7 +81,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     public Value save() {
         if (state == null) {
             synchronized (connect()) {
-                Value.Rec reply = requireNoError(connection.request(request("save")));
+                Value.Rec reply = requireNoError(connection.sendRequest(request("save")));
                 if (!reply.has("state")) {
                     throw connection.abort("answers save without a state");
                 }
@@ -94,9 +94,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     @Override
     public void restore(Value saved) {
         if (saved instanceof Value.Rec rec && rec.fields().get("not saved") instanceof Value.Seq names) {
-            throw new IllegalArgumentException(KernelFailure.brief("a node cannot be restored, because this part of"
-                    + " its state cannot be saved: "
-                    + names.items().stream().map(Value::toString).collect(Collectors.joining(", "))));
+            throw new IllegalArgumentException(
+                    KernelFailure.abbreviate("a node cannot be restored, because this part of"
+                            + " its state cannot be saved: "
+                            + names.items().stream().map(Value::toString).collect(Collectors.joining(", "))));
         }
         stale |= !saved.equals(state);
         state = saved;
@@ -107,13 +108,13 @@ final class RemoteKernel implements Kernel<JsonMessage> {
      * process has exited, provided that the kernel's state is cached.
      */
     private Connection connect() {
-        if (connection != null && (connection.ended() == null || state == null)) {
+        if (connection != null && (connection.endReason() == null || state == null)) {
             return connection;
         }
-        Connection next = program.connection();
+        Connection next = program.getOrStartConnection();
         synchronized (next) {
-            number = next.newKernel(this);
-            requireNoError(next.request(request("create").with("setting", Requests.setting(setting))));
+            number = next.allocateKernelId(this);
+            requireNoError(next.sendRequest(request("create").with("setting", Requests.setting(setting))));
         }
         connection = next;
         stale = state != null;
@@ -121,12 +122,12 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     }
 
     private Value.Rec request(String type) {
-        return Connection.request(type).with("kernel", number);
+        return Connection.createRequest(type).with("kernel", number);
     }
 
     private static Value.Rec requireNoError(Value.Rec reply) {
         if (reply.has("error")) {
-            throw new KernelFailure(Connection.error(reply));
+            throw new KernelFailure(Connection.readError(reply));
         }
         return reply;
     }

@@ -27,28 +27,28 @@ final class Requests {
 
     static Value.Rec event(Event<JsonMessage> event) {
         if (event instanceof Event.Received<JsonMessage> received) {
-            return Connection.request("received")
+            return Connection.createRequest("received")
                     .with("from", received.from())
                     .with("message", received.message().content());
         } else if (event instanceof Event.TimerFired<JsonMessage> fired) {
-            return Connection.request("timer").with("timer", JsonValues.of(fired.timer()));
+            return Connection.createRequest("timer").with("timer", JsonValues.of(fired.timer()));
         } else if (event instanceof Event.Durable<JsonMessage> durable) {
-            return Connection.request("durable").with("ticket", durable.ticket());
+            return Connection.createRequest("durable").with("ticket", durable.ticket());
         } else if (event instanceof Event.PersistFailed<JsonMessage> failed) {
-            return Connection.request("persist-failed")
+            return Connection.createRequest("persist-failed")
                     .with("ticket", failed.ticket())
                     .with("reason", JsonValues.of(failed.reason()));
         } else if (event instanceof Event.LinkUp<JsonMessage> up) {
-            return Connection.request("link-up").with("peer", up.peer());
+            return Connection.createRequest("link-up").with("peer", up.peer());
         } else if (event instanceof Event.LinkDown<JsonMessage> down) {
-            return Connection.request("link-down").with("peer", down.peer());
+            return Connection.createRequest("link-down").with("peer", down.peer());
         } else if (event instanceof Event.Asked<JsonMessage> asked) {
-            return Connection.request("asked").with("ask", RecordValues.toValue(asked.ask()));
+            return Connection.createRequest("asked").with("ask", RecordValues.toValue(asked.ask()));
         }
         Event.Started<JsonMessage> started = (Event.Started<JsonMessage>) event;
         Map<String, Value> stores = new TreeMap<>();
         started.restored().stores().forEach((store, records) -> stores.put(store, new Value.Seq(records)));
-        return Connection.request("started")
+        return Connection.createRequest("started")
                 .with("restored", new Value.Rec("", stores))
                 .with("identity", started.identity());
     }
@@ -58,7 +58,7 @@ final class Requests {
         if (event instanceof Event.Received<JsonMessage> received) {
             return received.message() + " from " + received.from();
         } else if (event instanceof Event.TimerFired<JsonMessage> fired) {
-            return "the timer " + KernelFailure.brief(fired.timer());
+            return "the timer " + KernelFailure.abbreviate(fired.timer());
         } else if (event instanceof Event.Started<JsonMessage>) {
             return "the start";
         }

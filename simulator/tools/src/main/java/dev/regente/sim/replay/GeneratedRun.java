@@ -53,7 +53,8 @@ public final class GeneratedRun {
     public static String replayCommand(Path file) {
         return LauncherCommand.of(
                 "",
-                NamedPrograms.withOptions("sim", "replay", file.toAbsolutePath().toString()));
+                NamedPrograms.appendKernelOptions(
+                        "sim", "replay", file.toAbsolutePath().toString()));
     }
 
     /** Returns a file name with the violated property; different runs have different names. */

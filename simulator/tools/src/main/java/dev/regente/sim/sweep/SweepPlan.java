@@ -98,7 +98,7 @@ public final class SweepPlan {
             try {
                 List<ScenarioSetting> here = settings(point);
                 Scenario scenario = source.scenario(here);
-                warnings.addAll(source.ignored(scenario, here));
+                warnings.addAll(source.findIgnoredSettings(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
                 if (profiting == null && Fairness.benefitsFromClosedConnections(scenario)) {
                     profiting = algorithm;
@@ -106,14 +106,17 @@ public final class SweepPlan {
                     waiting = algorithm;
                 }
                 if (Algorithms.namesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
-                    Optional<Class<?>> kernel = OwnKernel.in(scenario);
-                    kernels.put(algorithm, kernel.map(KernelLint::digest).orElse("none"));
-                    kernel.ifPresent(type -> warnings.addAll(OwnKernel.warnings(type)));
+                    Optional<Class<?>> kernel = OwnKernel.findClass(scenario);
+                    kernels.put(algorithm, kernel.map(KernelLint::computeDigest).orElse("none"));
+                    kernel.ifPresent(type -> warnings.addAll(OwnKernel.findWarnings(type)));
                 }
                 Algorithms.processName(scenario.cluster())
                         .ifPresent(name -> kernels.put(
                                 algorithm,
-                                NamedPrograms.find(name).launch().digest().substring(0, DIGITS)));
+                                NamedPrograms.findAndStart(name)
+                                        .launch()
+                                        .digest()
+                                        .substring(0, DIGITS)));
             } catch (ScenarioException e) {
                 throw new ScenarioException("the sweep's point " + values(point) + ": " + e.getMessage());
             }

@@ -91,8 +91,8 @@ public final class ExploredTrace {
         events.add(event);
     }
 
-    private void addSentMessages(JsonLine event, List<Counterexample.UnderWay> messages) {
-        for (Counterexample.UnderWay each : messages) {
+    private void addSentMessages(JsonLine event, List<Counterexample.NumberedMessage> messages) {
+        for (Counterexample.NumberedMessage each : messages) {
             fields.sent(event, each.from(), each.number(), each.to(), each.type(), each.message());
             causes.put(each.number(), events.size());
         }
@@ -109,7 +109,7 @@ public final class ExploredTrace {
                     default -> "";
                 };
         String what = EventFields.subject(step.event(), otherwise);
-        Counterexample.UnderWay message = turn.received();
+        Counterexample.NumberedMessage message = turn.received();
         int cause = causes.getOrDefault(message == null ? node + what : message.number(), -1);
         boolean handled = step.event() != null;
         JsonLine event = fields.event(events.size(), at, node, kind, handled ? PART : null, what, cause);

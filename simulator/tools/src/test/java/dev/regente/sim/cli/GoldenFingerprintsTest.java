@@ -36,7 +36,7 @@ class GoldenFingerprintsTest {
             for (int i = 2; i < words.length; i++) {
                 ingredients.add(words[i].substring(0, words[i].indexOf('=')));
             }
-            String now = FingerprintsCommand.line(words[0], ingredients);
+            String now = FingerprintsCommand.formatLine(words[0], ingredients);
             if (now.equals(line)) {
                 same++;
             } else {

@@ -13,8 +13,9 @@ class FlappingTest {
 
     @Test
     void flappingPrincipalTakesOverRarelyWithDampedReturn() {
-        Changes damped = FlappingExperiment.count("4s", 1, LEASED, AFTER_STABLE);
-        Changes undamped = FlappingExperiment.count("4s", 1, LEASED, AFTER_STABLE, "cluster.without=[damped-return]");
+        Changes damped = FlappingExperiment.countLeaderChanges("4s", 1, LEASED, AFTER_STABLE);
+        Changes undamped =
+                FlappingExperiment.countLeaderChanges("4s", 1, LEASED, AFTER_STABLE, "cluster.without=[damped-return]");
         assertThat(undamped.toPrincipal()).as("once in each of its 120 lives").isGreaterThan(100);
         assertThat(damped.toPrincipal()).isBetween(1, 12);
         assertThat(damped.all()).isLessThanOrEqualTo(2 * damped.toPrincipal() + 1);
@@ -22,7 +23,7 @@ class FlappingTest {
 
     @Test
     void principalThatCrashesWithinTheHoldDownNeverTakesOver() {
-        Changes counted = FlappingExperiment.count("1s", 1, TOKENS, AFTER_STABLE);
+        Changes counted = FlappingExperiment.countLeaderChanges("1s", 1, TOKENS, AFTER_STABLE);
         assertThat(counted.toPrincipal()).as("it leads once, at the start").isEqualTo(1);
         assertThat(counted.all()).isEqualTo(2);
     }

@@ -10,7 +10,7 @@ class OneWayCutsTest {
     @ParameterizedTest
     @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
     void oneWayCutCausesAtMostOneChangeOfLeader(String algorithm, String safety) {
-        for (String cut : OneWayCuts.cuts()) {
+        for (String cut : OneWayCuts.listCuts()) {
             for (long seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10 : 1); seed++) {
                 OneWayCuts.Effect effect = OneWayCuts.measure(algorithm, safety, cut, seed);
                 assertThat(effect.changes()).as(cut + ", seed " + seed).isLessThanOrEqualTo(1);

@@ -9,16 +9,16 @@ import org.junit.jupiter.api.Test;
 class TheoryTest {
     @Test
     void meanOfChangRobertsMatchesLiterature() {
-        assertThat(Theory.changRobertsMean(5, 5)).isCloseTo(11.4167, within(1e-4));
-        assertThat(Theory.changRobertsMean(4096, 4096)).isCloseTo(36434.35, within(0.01));
+        assertThat(Theory.changRobertsMeanMessages(5, 5)).isCloseTo(11.4167, within(1e-4));
+        assertThat(Theory.changRobertsMeanMessages(4096, 4096)).isCloseTo(36434.35, within(0.01));
     }
 
     @Test
     void meanOfHirschbergSinclairMatchesLiterature() {
-        assertThat(Theory.hirschbergSinclairMean(3)).isCloseTo(23, within(1e-9));
-        assertThat(Theory.hirschbergSinclairMean(8)).isCloseTo(80.0762, within(1e-4));
-        assertThat(Theory.hirschbergSinclairMean(64)).isCloseTo(1215.229, within(1e-3));
-        assertThat(Theory.hirschbergSinclairMean(4096)).isCloseTo(154770.3, within(0.1));
+        assertThat(Theory.hirschbergSinclairMeanMessages(3)).isCloseTo(23, within(1e-9));
+        assertThat(Theory.hirschbergSinclairMeanMessages(8)).isCloseTo(80.0762, within(1e-4));
+        assertThat(Theory.hirschbergSinclairMeanMessages(64)).isCloseTo(1215.229, within(1e-3));
+        assertThat(Theory.hirschbergSinclairMeanMessages(4096)).isCloseTo(154770.3, within(0.1));
     }
 
     @Test
@@ -35,29 +35,29 @@ class TheoryTest {
 
     @Test
     void probabilityOfSplitVotesMatchesLiterature() {
-        assertThat(Theory.raftSplit(5, 4, 0.01)).isCloseTo(0.00059203, within(1e-8));
-        assertThat(Theory.raftSplit(5, 4, 0.2)).isCloseTo(0.1808, within(1e-6));
-        assertThat(Theory.raftSplit(5, 3, 0.2)).isCloseTo(0.488, within(1e-6));
-        assertThat(Theory.raftSplit(9, 5, 0.2)).isCloseTo(0.67232, within(1e-6));
+        assertThat(Theory.raftSplitVoteProbability(5, 4, 0.01)).isCloseTo(0.00059203, within(1e-8));
+        assertThat(Theory.raftSplitVoteProbability(5, 4, 0.2)).isCloseTo(0.1808, within(1e-6));
+        assertThat(Theory.raftSplitVoteProbability(5, 3, 0.2)).isCloseTo(0.488, within(1e-6));
+        assertThat(Theory.raftSplitVoteProbability(9, 5, 0.2)).isCloseTo(0.67232, within(1e-6));
     }
 
     @Test
     void swimPeriodsAndRaftTimesMatchLiterature() {
-        assertThat(Theory.swimPeriods(3)).isCloseTo(4 / 3.0, within(1e-9));
-        assertThat(Theory.swimPeriods(8)).isCloseTo(1.5149603, within(1e-6));
-        assertThat(Theory.swimPeriods(100_000)).isCloseTo(Math.E / (Math.E - 1), within(1e-4));
-        assertThat(Theory.raftMean(5, 4, 0.1) - 0.25).isCloseTo(1.2217421, within(1e-6));
+        assertThat(Theory.swimMeanDetectionPeriods(3)).isCloseTo(4 / 3.0, within(1e-9));
+        assertThat(Theory.swimMeanDetectionPeriods(8)).isCloseTo(1.5149603, within(1e-6));
+        assertThat(Theory.swimMeanDetectionPeriods(100_000)).isCloseTo(Math.E / (Math.E - 1), within(1e-4));
+        assertThat(Theory.raftMeanElectionTime(5, 4, 0.1) - 0.25).isCloseTo(1.2217421, within(1e-6));
     }
 
     @Test
     void qualityOfFailureDetectorsMatchesLiterature() {
-        Theory.Quality tight = Theory.nfdS(1, 0.05, 0.01, x -> Math.exp(-x / 0.02));
+        Theory.Quality tight = Theory.computeNfdSQuality(1, 0.05, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(tight.recurrence()).isCloseTo(11.067884, within(1e-5));
         assertThat(tight.duration()).isCloseTo(0.12520024, within(1e-5));
         assertThat(tight.accuracy()).isCloseTo(0.98868797, within(1e-6));
-        Theory.Quality two = Theory.nfdS(1, 1, 0.01, x -> Math.exp(-x / 0.02));
+        Theory.Quality two = Theory.computeNfdSQuality(1, 1, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(two.recurrence()).isCloseTo(101.0101, within(1e-3));
-        Theory.Quality wide = Theory.nfdS(1, 1.05, 0.01, x -> Math.exp(-x / 0.02));
+        Theory.Quality wide = Theory.computeNfdSQuality(1, 1.05, 0.01, x -> Math.exp(-x / 0.02));
         assertThat(wide.recurrence()).isCloseTo(1106.7884, within(1e-2));
         assertThat(Theory.phiTimeout(100, 10, 1)).isCloseTo(112.81552, within(1e-4));
         assertThat(Theory.phiTimeout(100, 10, 8)).isCloseTo(156.12001, within(1e-4));
@@ -65,10 +65,10 @@ class TheoryTest {
 
     @Test
     void phasesOfLocalMaximaAreCounted() {
-        assertThat(Theory.phases(new int[] {3, 1, 2})).isEqualTo(1);
-        assertThat(Theory.phases(new int[] {1, 4, 2, 3})).isEqualTo(2);
-        assertThat(Theory.alternatingPhases(new int[] {1, 2, 3})).isEqualTo(2);
-        assertThat(Theory.alternatingPhases(new int[] {3, 2, 1})).isEqualTo(1);
+        assertThat(Theory.countPhases(new int[] {3, 1, 2})).isEqualTo(1);
+        assertThat(Theory.countPhases(new int[] {1, 4, 2, 3})).isEqualTo(2);
+        assertThat(Theory.countAlternatingPhases(new int[] {1, 2, 3})).isEqualTo(2);
+        assertThat(Theory.countAlternatingPhases(new int[] {3, 2, 1})).isEqualTo(1);
     }
 
     /** The exact rows include those of every ring of up to five nodes. */
@@ -78,6 +78,6 @@ class TheoryTest {
         new BullyTheory(all, 1).compare(64);
         new RingTheory(all, 1, 20).compare(5, 32);
         assertThat(all.rows()).hasSizeGreaterThan(600);
-        assertThat(all.differing()).isEmpty();
+        assertThat(all.findMismatches()).isEmpty();
     }
 }

@@ -20,9 +20,10 @@ class TimeoutTest {
     void leadLastsOnlyIfAnswersFitIntoTheTimeout(String algorithm) {
         ScenarioRun.Outcome fits = TimeoutExperiment.simulate(algorithm, 300, 100, "0%", 2);
         ScenarioRun.Outcome doesNot = TimeoutExperiment.simulate(algorithm, 200, 100, "0%", 2);
-        assertThat(TimeoutExperiment.ended(fits)).isZero();
-        assertThat(TimeoutExperiment.ended(doesNot)).isGreaterThan(300);
-        assertThat(TimeoutExperiment.leaderless(doesNot)).isGreaterThan(100 * TimeoutExperiment.leaderless(fits));
+        assertThat(TimeoutExperiment.countLeadershipLosses(fits)).isZero();
+        assertThat(TimeoutExperiment.countLeadershipLosses(doesNot)).isGreaterThan(300);
+        assertThat(TimeoutExperiment.computeLeaderlessFraction(doesNot))
+                .isGreaterThan(100 * TimeoutExperiment.computeLeaderlessFraction(fits));
     }
 
     /** A heartbeat's answer takes from 300 to 800 ms here, and the timeout is 200 ms: no lead can last. */

@@ -18,7 +18,8 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
             Action action = model.actions(here).stream()
                     .filter(each -> model.describe(here, each).startsWith(words))
                     .findFirst()
-                    .orElseThrow(() -> new AssertionError("\"" + words + "\" is not possible in " + model.show(here)));
+                    .orElseThrow(() ->
+                            new AssertionError("\"" + words + "\" is not possible in " + model.describeState(here)));
             state = model.take(here, action).get(0).state();
         }
         return new BehindScript<>(model, state);
@@ -55,8 +56,8 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
     }
 
     @Override
-    public List<String> show(S state) {
-        return model.show(state);
+    public List<String> describeState(S state) {
+        return model.describeState(state);
     }
 
     @Override
@@ -65,7 +66,7 @@ record BehindScript<S>(Model<S> model, S start) implements Model<S> {
     }
 
     @Override
-    public long bytes() {
-        return model.bytes();
+    public long overheadBytes() {
+        return model.overheadBytes();
     }
 }

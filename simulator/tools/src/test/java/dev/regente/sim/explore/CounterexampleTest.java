@@ -38,7 +38,7 @@ class CounterexampleTest {
         assertThat(whole.turns()).hasSameSizeAs(finding.steps());
         assertThat(whole.violation()).isEqualTo(finding.violation());
         List<NodeState> now = new ArrayList<>(whole.begin());
-        Set<Counterexample.UnderWay> known = new HashSet<>(whole.underWay());
+        Set<Counterexample.NumberedMessage> known = new HashSet<>(whole.underWay());
         Set<Long> received = new HashSet<>();
         long jumps = 0;
         for (Counterexample.Turn turn : whole.turns()) {
@@ -79,7 +79,7 @@ class CounterexampleTest {
         KernelModel again = model(BROKEN);
         Counterexample whole = Counterexample.of(
                 again,
-                ExploreFile.parse(file.text())
+                ExploreFile.parse(file.toText())
                         .replay(again, (step, state) -> {})
                         .finding());
         assertThat(whole).isEqualTo(Counterexample.of(model, finding));

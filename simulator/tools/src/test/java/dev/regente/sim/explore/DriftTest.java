@@ -59,8 +59,8 @@ class DriftTest {
         String quiet = "terms=1 timers=0 slow-disk=0 network=multiset ticks=";
         SearchResult<SystemState> still = Searches.all(model(quiet + jumps), Searches.LIMITS);
         SearchResult<SystemState> drifting = Searches.all(model(quiet + jumps + " drift-ppm=10000"), Searches.LIMITS);
-        assertThat(still.complete()).isTrue();
-        assertThat(drifting.complete()).isTrue();
+        assertThat(still.isComplete()).isTrue();
+        assertThat(drifting.isComplete()).isTrue();
         long without = Searches.all(model(quiet + 0), Searches.LIMITS).distinct();
         assertThat(still.distinct()).isEqualTo(without * (jumps + 1));
         long sum = 0;

@@ -47,7 +47,7 @@ class ExploreFromTest {
 
     private static List<String> start(ExploreTarget target) {
         KernelModel model = (KernelModel) target.model();
-        return model.show(model.initial().get(0));
+        return model.describeState(model.initial().get(0));
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ class ExploreFromTest {
                 target.bounds(),
                 (KernelModel) target.model(),
                 result.findings().get(0));
-        ExploreFile read = ExploreFile.parse(file.text());
+        ExploreFile read = ExploreFile.parse(file.toText());
         ExploreFile.Replay<SystemState> again =
                 read.replay((KernelModel) ExploreTarget.of(read).model(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();

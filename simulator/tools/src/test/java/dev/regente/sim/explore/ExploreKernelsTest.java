@@ -54,7 +54,7 @@ class ExploreKernelsTest {
         KernelModel model = classic();
         Finding<SystemState> finding = Searches.all(model, LIMITS).findings().get(0);
         ExploreFile file = ExploreFile.of("any", List.of(), Bounds.NONE, model, finding);
-        ExploreFile read = ExploreFile.parse(file.text());
+        ExploreFile read = ExploreFile.parse(file.toText());
         assertThat(read).isEqualTo(file);
         ExploreFile.Replay<SystemState> again = read.replay(classic(), (step, state) -> {});
         assertThat(again.differences()).isEmpty();
@@ -91,12 +91,12 @@ class ExploreKernelsTest {
                 .with("chang-roberts-starters", "classic")
                 .withTimes(0, 500_000_000L, 500_000_000L);
         Scenario scenario = Scenario.of("ring", "election").with(cluster);
-        KernelModel overtaking = ScenarioModels.open(scenario, Bounds.NONE.with(Network.MULTISET));
+        KernelModel overtaking = ScenarioModels.createModel(scenario, Bounds.NONE.with(Network.MULTISET));
         assertThat(Searches.all(overtaking, LIMITS).findings()).hasSize(1);
         SearchResult<SystemState> ordered =
-                Searches.all(ScenarioModels.open(scenario, Bounds.NONE.with(Network.FIFO)), LIMITS);
+                Searches.all(ScenarioModels.createModel(scenario, Bounds.NONE.with(Network.FIFO)), LIMITS);
         assertThat(ordered.findings()).isEmpty();
-        assertThat(ordered.complete()).isTrue();
+        assertThat(ordered.isComplete()).isTrue();
     }
 
     /** R14: otherwise one term could have two leaders after the second change. */
@@ -118,7 +118,8 @@ class ExploreKernelsTest {
         script.removeAll(List.of("n3 receives HEARTBEAT", "n2 receives ACK from n3"));
         script.addAll(steps);
         script.add("n2 is asked: ChangeMembers");
-        return model.show(BehindScript.of(model, script).start()).stream().anyMatch(line -> line.contains("version=1"));
+        return model.describeState(BehindScript.of(model, script).start()).stream()
+                .anyMatch(line -> line.contains("version=1"));
     }
 
     @Test

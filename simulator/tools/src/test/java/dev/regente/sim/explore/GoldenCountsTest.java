@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class GoldenCountsTest {
     private static void assertCounts(Model<Long> ring, int threads, long generated, long distinct, int depth) {
         SearchResult<Long> result = Searches.all(ring, Searches.LIMITS.withThreads(threads));
-        assertThat(result.complete()).as(result.stopped()).isTrue();
+        assertThat(result.isComplete()).as(result.stopped()).isTrue();
         assertThat(result.findings()).isEmpty();
         assertThat(result.generated()).isEqualTo(generated);
         assertThat(result.distinct()).isEqualTo(distinct);

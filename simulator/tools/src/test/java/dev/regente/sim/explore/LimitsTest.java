@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Timeout;
 /** A search that reaches a limit reports it, and its partial result is correct. */
 class LimitsTest {
     private static final int MIB = 1 << 20;
-    private static final Limits STANDARD = Limits.standard().withThreads(2);
+    private static final Limits STANDARD = Limits.defaults().withThreads(2);
 
     private static SearchResult<Long> search(Limits limits) {
         return Searches.all(PackedRing.inOrder(7), limits);
@@ -38,7 +38,7 @@ class LimitsTest {
     @Test
     void depthIsBounded() {
         SearchResult<Long> result = search(STANDARD.withDepth(9));
-        assertThat(result.complete()).isFalse();
+        assertThat(result.isComplete()).isFalse();
         assertThat(result.stopped()).contains("depth of 9 actions");
         assertThat(result.left()).isPositive();
     }
@@ -63,7 +63,7 @@ class LimitsTest {
         KernelModel model = bully();
         SearchResult<?> result = walk(model, STANDARD.withBytes(8L * MIB).withStates(2_000_000));
         assertThat(result.stopped()).isEqualTo("the budget of 8 MiB is used up");
-        assertThat(model.bytes()).isLessThan(16L * MIB);
+        assertThat(model.overheadBytes()).isLessThan(16L * MIB);
     }
 
     @Test

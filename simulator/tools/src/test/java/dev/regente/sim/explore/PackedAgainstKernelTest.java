@@ -118,7 +118,7 @@ class PackedAgainstKernelTest {
                             now,
                             action,
                             model.take(now.packed(), action).get(0).state());
-                    if (model.winner(after.packed()) > 0) {
+                    if (model.findWinner(after.packed()) > 0) {
                         won++;
                     } else {
                         waiting.add(after);
@@ -151,7 +151,7 @@ class PackedAgainstKernelTest {
             kernels.set(place, node.save());
             underWay.remove(id);
             underWay.addAll(ring.sent);
-            assertThat(model.winner(packed) == place + 1).isEqualTo(node.isLeader());
+            assertThat(model.findWinner(packed) == place + 1).isEqualTo(node.isLeader());
         }
         Set<Integer> inModel = new TreeSet<>();
         for (int each = 0; each < ring.nodes.size(); each++) {

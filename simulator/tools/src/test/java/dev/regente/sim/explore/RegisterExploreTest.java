@@ -21,7 +21,7 @@ class RegisterExploreTest {
     private static KernelModel model(int candidates, String safety, String bounds) {
         Scenario.Cluster cluster =
                 Scenario.Cluster.DEFAULT.withNodes(candidates + 1).with("database", safety);
-        return ScenarioModels.open(
+        return ScenarioModels.createModel(
                 Scenario.of("explored", "election").with(cluster),
                 Bounds.parse(bounds + " slow-disk=0 network=multiset"));
     }
@@ -36,7 +36,7 @@ class RegisterExploreTest {
     void everyOrderOfEventsKeepsThePromises(int candidates, String safety, String bounds) {
         SearchResult<SystemState> result = Searches.all(model(candidates, safety, bounds), Searches.LIMITS);
         assertThat(result.findings()).isEmpty();
-        assertThat(result.complete()).isTrue();
+        assertThat(result.isComplete()).isTrue();
         assertThat(result.distinct()).isGreaterThan(1_000);
     }
 

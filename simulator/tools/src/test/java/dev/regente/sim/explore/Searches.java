@@ -17,7 +17,7 @@ import java.util.List;
 /** Searches and models for tests: one thread, no progress messages. */
 public final class Searches {
     /** One thread. */
-    public static final Limits LIMITS = Limits.standard().withThreads(1);
+    public static final Limits LIMITS = Limits.defaults().withThreads(1);
 
     private Searches() {}
 
@@ -35,7 +35,7 @@ public final class Searches {
     /** An election of three nodes. */
     public static KernelModel election(String algorithm, String safety, String bounds) {
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(3).with(algorithm, safety);
-        return ScenarioModels.open(Scenario.of("explored", "election").with(cluster), Bounds.parse(bounds));
+        return ScenarioModels.createModel(Scenario.of("explored", "election").with(cluster), Bounds.parse(bounds));
     }
 
     /** An election by Bully. The first of these sets votes at first; a leader may be asked for each of them. */
@@ -46,7 +46,7 @@ public final class Searches {
                     changes.size(), set.stream().map(NodeId::of).toList()));
         }
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT.withNodes(nodes).with("bully", safety);
-        return ScenarioModels.open(
+        return ScenarioModels.createModel(
                 Scenario.of("explored", "election").with(cluster).withFaults(changes), Bounds.parse(bounds));
     }
 }

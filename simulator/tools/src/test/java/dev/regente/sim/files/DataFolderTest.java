@@ -72,7 +72,7 @@ class DataFolderTest {
                 "Resposta de 1.1.1.1: bytes=32 tempo=12ms TTL=57|Esgotado o tempo limite|    Média = 12ms ! ! ! 6000"
             })
     void timesAreRead(String text, String column, String unit, String micros) {
-        List<Long> times = new MeasuredTimes("x", column, unit).read(lines(text.replace('\'', '"')));
+        List<Long> times = new MeasuredTimes("x", column, unit).parse(lines(text.replace('\'', '"')));
         assertThat(times.stream().map(each -> "" + each / 1000).collect(Collectors.joining(" ")))
                 .isEqualTo(micros);
     }
@@ -100,7 +100,7 @@ class DataFolderTest {
                 "# nothing         ! ! x has no times"
             })
     void badTimesAreRefused(String text, String column, String message) {
-        assertThatThrownBy(() -> new MeasuredTimes("x", column, null).read(lines(text)))
+        assertThatThrownBy(() -> new MeasuredTimes("x", column, null).parse(lines(text)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
@@ -124,7 +124,7 @@ class DataFolderTest {
             })
     void linksAreRead(String text, String links) {
         assertThat(new LinkList("x")
-                        .read(lines(text)).stream()
+                        .parse(lines(text)).stream()
                                 .map(link -> link.one().number() + "--"
                                         + link.other().number())
                                 .collect(Collectors.joining(" ")))
@@ -143,7 +143,7 @@ class DataFolderTest {
                 "a b              ! x has no links"
             })
     void badLinksAreRefused(String text, String message) {
-        assertThatThrownBy(() -> new LinkList("x").read(lines(text)))
+        assertThatThrownBy(() -> new LinkList("x").parse(lines(text)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
     }
@@ -161,15 +161,15 @@ class DataFolderTest {
             })
     void summarySaysWhatIsNoLatency(String text, String note) {
         MeasuredTimes reader = new MeasuredTimes("x", null, null);
-        String summary = reader.summary(reader.read(lines(text)));
+        String summary = reader.summarize(reader.parse(lines(text)));
         assertThat(summary.replaceFirst("^[^;]*", "").split(",")[0]).isEqualTo(note == null ? "" : note);
     }
 
     @Test
     void tooManyAndTooLongLinesAreRefused() {
-        assertThatThrownBy(() -> DataFolder.limited("x", "\n".repeat(2_000_001)))
+        assertThatThrownBy(() -> DataFolder.checkSize("x", "\n".repeat(2_000_001)))
                 .hasMessageStartingWith("x has more than 2000000 lines");
-        assertThatThrownBy(() -> DataFolder.limited("x", "1 2\n" + " ".repeat(10_001)))
+        assertThatThrownBy(() -> DataFolder.checkSize("x", "1 2\n" + " ".repeat(10_001)))
                 .hasMessageStartingWith("x, line 2: more than 10000 characters");
     }
 

@@ -81,9 +81,9 @@ class FilesFuzz {
     void latenciesAndLinks(byte[] bytes) {
         String text = DataFolder.decode(bytes);
         for (Runnable reading : List.<Runnable>of(
-                () -> new LinkList("x").read(text), () -> times(text, null, null), () -> times(text, "2", "ms"))) {
+                () -> new LinkList("x").parse(text), () -> times(text, null, null), () -> times(text, "2", "ms"))) {
             try {
-                DataFolder.limited("x", text);
+                DataFolder.checkSize("x", text);
                 reading.run();
             } catch (ScenarioException expected) {
                 // status 2
@@ -93,6 +93,6 @@ class FilesFuzz {
 
     private static void times(String text, String column, String unit) {
         MeasuredTimes reader = new MeasuredTimes("x", column, unit);
-        reader.summary(reader.read(text));
+        reader.summarize(reader.parse(text));
     }
 }

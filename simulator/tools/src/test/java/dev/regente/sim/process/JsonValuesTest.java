@@ -41,7 +41,7 @@ class JsonValuesTest {
     @Test
     void differentContentStaysDifferent() {
         List<Value> all =
-                JsonValues.items(read("[1,1.0,'1','1.0',true,'true','\\'true',null,'null','NaN',{'$float':'NaN'},"
+                JsonValues.asList(read("[1,1.0,'1','1.0',true,'true','\\'true',null,'null','NaN',{'$float':'NaN'},"
                         + "[],{},{'$set':[]},{'$tuple':[]},{'$map':[]},{'items':[]},{'$type':'T'},'',{'$bytes':''}]"));
         assertThat(all).doesNotHaveDuplicates();
         assertThat(read(JsonValues.write(new Value.Seq(all)))).isEqualTo(new Value.Seq(all));
@@ -52,7 +52,7 @@ class JsonValuesTest {
         Random random = new Random(1);
         for (int i = 0; i < 200; i++) {
             double number = Double.longBitsToDouble(random.nextLong());
-            assertThat(JsonValues.real(read(JsonValues.write(JsonValues.of(number)))))
+            assertThat(JsonValues.asDouble(read(JsonValues.write(JsonValues.of(number)))))
                     .isEqualTo(Double.valueOf(number));
         }
     }

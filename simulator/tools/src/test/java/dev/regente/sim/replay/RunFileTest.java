@@ -69,9 +69,9 @@ class RunFileTest {
         Scenario scenario = Scenario.of("five", "election");
         String rest = "system five\nbounds nodes=5\nviolation none\nbegin 0\n";
         ExploreFile old = ExploreFile.parse("regente explore 1 0.5.0\n" + rest);
-        assertThat(old.asExplored(scenario).cluster().staggers()).isFalse();
-        assertThat(old.text()).startsWith("regente explore 1");
-        assertThat(ExploreFile.parse("regente explore 2\n" + rest).asExplored(scenario))
+        assertThat(old.applyFormatDefaults(scenario).cluster().staggers()).isFalse();
+        assertThat(old.toText()).startsWith("regente explore 1");
+        assertThat(ExploreFile.parse("regente explore 2\n" + rest).applyFormatDefaults(scenario))
                 .isEqualTo(scenario);
     }
 

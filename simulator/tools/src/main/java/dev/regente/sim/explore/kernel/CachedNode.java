@@ -12,14 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class CachedNode {
     final NodeState state;
     final long hash;
-    /** The result of {@link StateChecks#fact}. */
+    /** The part of this node's state that the property checks need, as returned by {@link StateChecks#fact}. */
     final Object fact;
 
     final boolean withinBounds;
 
     final Map<KernelAction, List<Outcome>> outcomes = new ConcurrentHashMap<>();
     /** The application requests that are possible at this node, cached by application state. */
-    final Map<CheckerState, List<KernelAction>> asks = new ConcurrentHashMap<>();
+    final Map<CheckerState, List<KernelAction>> applicationRequests = new ConcurrentHashMap<>();
 
     CachedNode(NodeState state, long hash, Object fact, boolean withinBounds) {
         this.state = state;
@@ -31,8 +31,8 @@ final class CachedNode {
     /**
      * An outcome of an action at this node.
      *
-     * @param step the step; null if it cannot change the checker state
-     * @param remembered the results of the checks, cached by the checker state before the step
+     * @param step the executed step, or null if the step is irrelevant to the property checks
+     * @param remembered a cache of the results of the property checks, keyed by the checker state before the step
      */
     record Outcome(
             CachedNode after,

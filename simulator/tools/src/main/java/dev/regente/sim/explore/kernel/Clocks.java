@@ -7,8 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The clock jumps of the nodes. Without drift, all clocks jump equally far. With drift, each clock is as fast or as
- * slow as the drift allows, chosen for every node in every jump.
+ * Models how time passes during an exploration, where the nodes' clocks advance only in explicit jumps. Without drift,
+ * all clocks advance by the same amount. With drift, each clock runs either as fast or as slow as the drift allows, and
+ * every combination is explored for every jump.
  */
 final class Clocks {
     private static final int MAX_JUMPS = 30;
@@ -59,7 +60,7 @@ final class Clocks {
         return "the clock jumps by " + jumpNanos / 1_000_000 + " ms";
     }
 
-    /** Describes which clocks are fast; empty without drift. */
+    /** Describes which clocks run fast in an outcome. Returns an empty string if there is no drift. */
     String describeOutcome(int outcome) {
         if (driftNanos == 0) {
             return "";

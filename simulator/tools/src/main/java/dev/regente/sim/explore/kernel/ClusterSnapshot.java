@@ -3,9 +3,9 @@ package dev.regente.sim.explore.kernel;
 import java.util.List;
 
 /**
- * The state of a cluster at one moment. An exploration may begin with it instead of the start of the processes.
+ * The state of a cluster at one moment. An exploration may begin from a snapshot instead of from newly started nodes.
  *
- * @param nodes in the order of the cluster
+ * @param nodes the state of each node, in the order of {@link ExploredCluster#nodes}
  * @param messages the messages in flight
  * @param memory the state of the property checks; see {@link StateChecks}
  */

@@ -5,12 +5,15 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import java.util.List;
 
-/** A cluster to explore, with one kernel on each node. Stateless: several threads call it at once. */
+/**
+ * Describes a cluster to the model checker: its nodes, the kernel (state machine) on each node, and the properties to
+ * check. Implementations must be stateless, because several threads call them concurrently.
+ */
 public interface ExploredCluster {
-    /** All nodes, in the order of configuration; at most 16. */
+    /** Returns all nodes, in the order of configuration. There may be at most 16. */
     List<NodeId> nodes();
 
-    /** The nodes that do not run at the beginning. */
+    /** Returns the nodes that are down at the beginning. */
     default List<NodeId> down() {
         return List.of();
     }
@@ -26,7 +29,7 @@ public interface ExploredCluster {
         return true;
     }
 
-    /** The properties that must hold. */
+    /** Returns the checks of the properties that must hold. */
     StateChecks checks();
 
     /**
@@ -37,48 +40,53 @@ public interface ExploredCluster {
         return true;
     }
 
-    /** Whether a process may be restarted on this node. */
+    /** Returns true if the node may be restarted in the given state. */
     default boolean mayRestart(NodeState node) {
         return true;
     }
 
-    /** Whether this node has a disk that outlives its process. */
+    /** Returns true if the node's stored data survives a restart. */
     default boolean keepsDisk(NodeId node) {
         return true;
     }
 
-    /** Whether this store keeps only its last record instead of all. */
+    /** Returns true if the named store keeps only its latest record, and false if it keeps all records. */
     default boolean keepsOnlyLast(String store) {
         return false;
     }
 
-    /** The name of a message's type. */
+    /** Returns the name of a message's type. */
     default String type(Object message) {
         return message.getClass().getSimpleName();
     }
 
-    /** Whether kernels get an event when a connection opens or closes. */
+    /** Returns true if kernels receive an event when a connection opens or closes. */
     default boolean reportsLinks() {
         return true;
     }
 
-    /** Whether all messages sent at the start are delivered before the exploration begins. */
+    /** Returns true if all messages sent at the start are delivered before the exploration begins. */
     default boolean deliversStartMessages() {
         return false;
     }
 
-    /** The initial state of the application, such as the requests that it has made. */
+    /**
+     * Returns the initial state of the simulated application, which can track, for example, the requests made so far.
+     */
     default Object application() {
         return "";
     }
 
-    /** Returns the requests that the application may make to this node; their order depends only on the arguments. */
+    /**
+     * Returns the requests that the application may make to a node. The order of the list must depend only on the
+     * arguments.
+     */
     default List<Asking> asks(Object application, int node, NodeState state) {
         return List.of();
     }
 
     /**
-     * A request of the application.
+     * A request that the application can make, with the application's state after making it.
      *
      * @param after the state of the application afterwards
      */

@@ -25,7 +25,7 @@ final class InFlightMessages {
         this.hash = sum;
     }
 
-    static InFlightMessages none(Network network) {
+    static InFlightMessages empty(Network network) {
         return new InFlightMessages(network);
     }
 
@@ -55,7 +55,7 @@ final class InFlightMessages {
         return network == Network.FIFO ? one.from() < other.from() : Long.compareUnsigned(one.hash(), other.hash()) < 0;
     }
 
-    /** Returns the messages without the first one that is equal to this. */
+    /** Returns a copy from which the first occurrence of {@code message} is removed. */
     InFlightMessages without(Message message) {
         List<Message> less = new ArrayList<>(List.of(all));
         less.remove(message);
@@ -66,7 +66,7 @@ final class InFlightMessages {
      * Returns the messages that this node may receive next. Equal messages are listed once. In a FIFO network, only the
      * oldest message of each link is listed.
      */
-    List<Message> next(int node) {
+    List<Message> findDeliverable(int node) {
         List<Message> next = new ArrayList<>();
         Message last = null;
         for (Message each : all) {

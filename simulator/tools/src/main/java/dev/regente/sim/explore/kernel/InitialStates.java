@@ -7,8 +7,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Creates the initial state of an exploration. Process startup is not explored: its writes are made durable and, if the
- * cluster asks for that, its messages are delivered.
+ * Creates the initial state of an exploration. Process startup is not explored: the writes made during startup are made
+ * durable and, if {@link ExploredCluster#deliversStartMessages} is true, the messages sent during startup are
+ * delivered.
  */
 record InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
     private static final int MAX_MESSAGES = 10_000;
@@ -20,18 +21,18 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
     }
 
     /** Returns the state in which all processes run and are connected. */
-    SystemState started() {
+    SystemState createStartedState() {
         CachedNode[] nodes = new CachedNode[size()];
         for (int node = 0; node < size(); node++) {
-            nodes[node] = model.cached(node, NodeState.down(0, 0, 0, FIRST_NANOS, Map.of()));
+            nodes[node] = model.internNode(node, NodeState.down(0, 0, 0, FIRST_NANOS, Map.of()));
         }
-        SystemState state = state(
+        SystemState state = createState(
                 nodes,
-                InFlightMessages.none(network),
+                InFlightMessages.empty(network),
                 CheckerState.of(cluster.checks().begin()));
         for (int node = 0; node < size(); node++) {
             if (!cluster.down().contains(cluster.nodes().get(node))) {
-                state = applyAndSync(state, model.startAction(state, node));
+                state = applyAndSync(state, model.createStartAction(state, node));
             }
         }
         if (cluster.reportsLinks()) {
@@ -40,7 +41,7 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
         return (cluster.deliversStartMessages() ? deliverAll(state) : state).withCountersReset();
     }
 
-    private SystemState state(CachedNode[] nodes, InFlightMessages messages, CheckerState checks) {
+    private SystemState createState(CachedNode[] nodes, InFlightMessages messages, CheckerState checks) {
         return new SystemState(
                 nodes, messages, checks, CheckerState.of(cluster.application()), new byte[Bound.values().length]);
     }
@@ -76,15 +77,15 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
 
     /** Returns the state after an action, with all writes durable. */
     private SystemState applyAndSync(SystemState state, KernelAction action) {
-        SystemState now = take(state, action);
+        SystemState now = applyAction(state, action);
         while (!now.node(action.node()).state.pending().isEmpty()) {
-            now = take(now, KernelAction.of(Step.Kind.DURABLE, action.node(), 0));
+            now = applyAction(now, KernelAction.of(Step.Kind.DURABLE, action.node(), 0));
         }
         return now;
     }
 
-    private SystemState take(SystemState state, KernelAction action) {
-        // otherwise a SET network would deliver it again and again
+    private SystemState applyAction(SystemState state, KernelAction action) {
+        // Remove the message here, because a SET network keeps delivered messages and would deliver it forever.
         boolean remains = network == Network.SET && action.message() != null;
         SystemState before = remains ? state.with(state.messages.without(action.message())) : state;
         Model.Outcome<SystemState> outcome = model.take(before, action).get(0);
@@ -94,14 +95,14 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
         return outcome.state();
     }
 
-    SystemState at(ClusterSnapshot snapshot) {
+    SystemState createFromSnapshot(ClusterSnapshot snapshot) {
         CachedNode[] nodes = new CachedNode[size()];
         for (int node = 0; node < size(); node++) {
-            nodes[node] = model.cached(node, snapshot.nodes().get(node));
+            nodes[node] = model.internNode(node, snapshot.nodes().get(node));
         }
         List<Message> sent = snapshot.messages().stream()
-                .map(each -> model.message(each.from(), each.to(), each.message()))
+                .map(each -> model.internMessage(each.from(), each.to(), each.message()))
                 .toList();
-        return state(nodes, InFlightMessages.none(network).with(sent), CheckerState.of(snapshot.memory()));
+        return createState(nodes, InFlightMessages.empty(network).with(sent), CheckerState.of(snapshot.memory()));
     }
 }

@@ -4,14 +4,16 @@ import dev.regente.sim.explore.search.Action;
 import java.util.List;
 
 /**
- * An action on one node, or on the clocks of all.
+ * An action that the model checker can take: an event on one node, such as a delivery or a crash, or a jump of all
+ * clocks.
  *
- * @param node the node, from 0; -1 for all
+ * @param node the zero-based index of the node, or -1 for a jump of all clocks
  * @param message the message that is received or lost; null if there is none
  * @param timer the timer that expires; null if there is none
- * @param number depends on the kind: for a crash, how many writes survive; for a connection, the peer; for a\n *
- *     restart, a bit mask of the connected nodes; for a clock jump, its length in nanoseconds
- * @param connected whether a connection opens
+ * @param number an argument whose meaning depends on the kind: for a crash, the number of pending writes that survive;
+ *     for a restored disk, the number of records that remain; for a connection, the index of the peer; for a restart, a
+ *     bit mask of the connected nodes; for a clock jump, its length in nanoseconds
+ * @param connected true if the connection opens, false if it closes
  * @param asking the request of the application; null if there is none
  */
 record KernelAction(

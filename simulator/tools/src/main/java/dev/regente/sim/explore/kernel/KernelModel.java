@@ -21,7 +21,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * The state space of a cluster of kernels within given bounds: its states, the actions possible in each, and their
  * outcomes.
  */
-@SuppressWarnings("EnumOrdinal") // limits are in an array by bound
+// The limits are stored in an array that is indexed by the ordinal of the bound.
+@SuppressWarnings("EnumOrdinal")
 public final class KernelModel implements Model<SystemState> {
     private static final int MAX_NODES = 16;
     private static final int MAX_COUNTED = 126;
@@ -42,11 +43,11 @@ public final class KernelModel implements Model<SystemState> {
     private final Map<Value, Value> parts = new ConcurrentHashMap<>();
 
     private final AtomicLong outcomeCount = new AtomicLong();
-    private final AtomicLong beyond = new AtomicLong();
+    private final AtomicLong stepsBeyondBounds = new AtomicLong();
     private final SystemState start;
 
     /**
-     * Creates the states that follow from the start of the processes.
+     * Creates a model whose initial state is a newly started cluster.
      *
      * @param jumpNanos the length of a clock jump
      */
@@ -55,9 +56,9 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     /**
-     * Creates the states that follow from a snapshot.
+     * Creates a model whose initial state is a snapshot.
      *
-     * @param snapshot null for the start of the processes
+     * @param snapshot the initial state, or null for a newly started cluster
      */
     public KernelModel(
             ExploredCluster cluster, Bounds bounds, Network network, long jumpNanos, ClusterSnapshot snapshot) {
@@ -74,7 +75,7 @@ public final class KernelModel implements Model<SystemState> {
                 int number = bounds.get(kind.bound());
                 if (number > MAX_COUNTED) {
                     throw new IllegalArgumentException(
-                            kind.bound().word() + " must be at most " + MAX_COUNTED + ", or any");
+                            kind.bound().optionName() + " must be at most " + MAX_COUNTED + ", or any");
                 }
                 limits[kind.bound().ordinal()] = number;
             }
@@ -83,34 +84,34 @@ public final class KernelModel implements Model<SystemState> {
         boolean slowDisk = bounds.get(Bound.SLOW_DISK) != 0;
         this.runner = ThreadLocal.withInitial(() -> new KernelRunner(cluster, slowDisk));
         InitialStates initial = new InitialStates(this, cluster, network);
-        this.start = snapshot == null ? initial.started() : initial.at(snapshot);
+        this.start = snapshot == null ? initial.createStartedState() : initial.createFromSnapshot(snapshot);
     }
 
     // ------------------------------------------------------------------ shared objects
 
-    CachedNode cached(int place, NodeState state) {
-        long hash = Hash.of(StableHash.of(state), place);
+    CachedNode internNode(int nodeIndex, NodeState state) {
+        long hash = Hash.of(StableHash.of(state), nodeIndex);
         CachedNode known = nodes.get(hash);
         if (known != null) {
             return known;
         }
-        Kernel<?> kernel = runner.get().restore(place, state);
+        Kernel<?> kernel = runner.get().restore(nodeIndex, state);
         boolean withinBounds = kernel == null || cluster.isWithinBounds(kernel);
-        CachedNode made = new CachedNode(withSharedParts(state), hash, checks.fact(state, kernel), withinBounds);
+        CachedNode made = new CachedNode(internKernelState(state), hash, checks.fact(state, kernel), withinBounds);
         CachedNode other = nodes.putIfAbsent(hash, made);
         return other == null ? made : other;
     }
 
-    private NodeState withSharedParts(NodeState state) {
+    private NodeState internKernelState(NodeState state) {
         if (!(state.kernel() instanceof Value.Rec whole)) {
             return state;
         }
         Map<String, Value> fields = new TreeMap<>(whole.fields());
         fields.replaceAll((name, part) -> parts.computeIfAbsent(part, same -> same));
-        return state.handled(new Value.Rec(whole.name(), fields), state.timers(), state.pending(), state.tickets());
+        return state.afterEvent(new Value.Rec(whole.name(), fields), state.timers(), state.pending(), state.tickets());
     }
 
-    Message message(int from, int to, Object content) {
+    Message internMessage(int from, int to, Object content) {
         String type = cluster.type(content);
         long hash = Hash.of(from + ">" + to + type + Long.toHexString(StableHash.of(content)));
         return messages.computeIfAbsent(hash, key -> new Message(from, to, content, type, hash));
@@ -135,7 +136,7 @@ public final class KernelModel implements Model<SystemState> {
             facts.add(state.node(node).fact);
         }
         List<BrokenProperty> broken = checks.judge(state.checks.what(), facts);
-        List<BrokenProperty> atEnd = checks.judgeEnd(state.checks.what());
+        List<BrokenProperty> atEnd = checks.checkFinalState(state.checks.what());
         return broken.isEmpty() && !atEnd.isEmpty() && isQuiescent(state) ? atEnd : broken;
     }
 
@@ -145,7 +146,7 @@ public final class KernelModel implements Model<SystemState> {
             if (here.up()
                     && !(here.timers().isEmpty()
                             && here.pending().isEmpty()
-                            && state.messages.next(node).isEmpty())) {
+                            && state.messages.findDeliverable(node).isEmpty())) {
                 return false;
             }
         }
@@ -156,7 +157,7 @@ public final class KernelModel implements Model<SystemState> {
 
     private boolean isWithinLimit(SystemState state, Bound bound) {
         int limit = limits[bound.ordinal()];
-        return limit < 0 || state.spent(bound.ordinal()) < limit;
+        return limit < 0 || state.actionCount(bound.ordinal()) < limit;
     }
 
     @Override
@@ -167,13 +168,13 @@ public final class KernelModel implements Model<SystemState> {
             if (here.up()) {
                 addNodeActions(state, node, here, actions);
             } else if (isWithinLimit(state, Bound.RESTARTS) && cluster.mayRestart(here)) {
-                actions.add(startAction(state, node));
+                actions.add(createStartAction(state, node));
             }
             if (here.life() > 0 && isWithinLimit(state, Bound.WIPES)) {
                 actions.add(KernelAction.of(Step.Kind.WIPE, node, 0));
             }
             if (isWithinLimit(state, Bound.RETURNS)) {
-                // A restored copy has at least one record: an empty disk counts as a new one.
+                // A disk restored from a backup has at least one record, because an empty disk counts as a new disk.
                 int most = here.durable().values().stream()
                         .mapToInt(List::size)
                         .max()
@@ -190,7 +191,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     private void addNodeActions(SystemState state, int node, NodeState here, List<Action> actions) {
-        for (Message message : state.messages.next(node)) {
+        for (Message message : state.messages.findDeliverable(node)) {
             actions.add(KernelAction.of(Step.Kind.DELIVER, message));
             if (network != Network.SET && isWithinLimit(state, Bound.DUPLICATES)) {
                 actions.add(KernelAction.of(Step.Kind.DUPLICATE, message));
@@ -220,7 +221,7 @@ public final class KernelModel implements Model<SystemState> {
         }
         if (isWithinLimit(state, Bound.ASKS)) {
             actions.addAll(state.node(node)
-                    .asks
+                    .applicationRequests
                     .computeIfAbsent(
                             state.application, application -> cluster.asks(application.what(), node, here).stream()
                                     .map(asking -> KernelAction.ask(node, asking))
@@ -229,7 +230,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     /** Returns the action that starts a process on this node, connected to all running nodes. */
-    KernelAction startAction(SystemState state, int node) {
+    KernelAction createStartAction(SystemState state, int node) {
         long connected = 0;
         for (int peer = 0; peer < size && cluster.reportsLinks(); peer++) {
             connected |= peer != node && state.node(peer).state.up() ? 1L << peer : 0;
@@ -244,51 +245,54 @@ public final class KernelModel implements Model<SystemState> {
         KernelAction action = (KernelAction) taken;
         List<Outcome<SystemState>> all = new ArrayList<>();
         if (action.kind() == Step.Kind.TICK) {
-            for (int way = 0; way < clocks.outcomeCount(); way++) {
-                all.add(new Outcome<>(afterClockJump(state, way), clocks.describeOutcome(way), null));
+            for (int outcomeIndex = 0; outcomeIndex < clocks.outcomeCount(); outcomeIndex++) {
+                all.add(new Outcome<>(applyClockJump(state, outcomeIndex), clocks.describeOutcome(outcomeIndex), null));
             }
             return all;
         }
-        for (CachedNode.Outcome each : outcomes(state, action)) {
-            CachedNode.CheckResult judged = judge(state.checks, each);
+        for (CachedNode.Outcome each : computeOutcomes(state, action)) {
+            CachedNode.CheckResult judged = checkOutcome(state.checks, each);
             BrokenProperty violation = each.violation() == null ? judged.violation() : each.violation();
-            all.add(new Outcome<>(after(state, action, each, judged.memory()), each.choice(), violation));
+            all.add(new Outcome<>(applyOutcome(state, action, each, judged.memory()), each.choice(), violation));
         }
         return all;
     }
 
-    private SystemState afterClockJump(SystemState state, int way) {
+    private SystemState applyClockJump(SystemState state, int outcomeIndex) {
         CachedNode[] later = new CachedNode[size];
         for (int node = 0; node < size; node++) {
-            KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.jumpNanos(node, way));
-            later[node] = outcomes(state, jump).get(0).after();
+            KernelAction jump = KernelAction.of(Step.Kind.TICK, node, clocks.jumpNanos(node, outcomeIndex));
+            later[node] = computeOutcomes(state, jump).get(0).after();
         }
-        return new SystemState(later, state.messages, state.checks, state.application, spent(state, Bound.TICKS));
+        return new SystemState(later, state.messages, state.checks, state.application, countAction(state, Bound.TICKS));
     }
 
-    private SystemState after(SystemState state, KernelAction action, CachedNode.Outcome outcome, CheckerState memory) {
+    private SystemState applyOutcome(
+            SystemState state, KernelAction action, CachedNode.Outcome outcome, CheckerState memory) {
         boolean received = action.kind() == Step.Kind.DELIVER && network != Network.SET;
         InFlightMessages left =
                 received || action.kind() == Step.Kind.DROP ? state.messages.without(action.message()) : state.messages;
         return new SystemState(
-                state.nodesWith(action.node(), outcome.after()),
+                state.copyNodesWith(action.node(), outcome.after()),
                 left.with(outcome.sent()),
                 memory,
                 action.asking() == null
                         ? state.application
                         : CheckerState.of(action.asking().after()),
-                spent(state, action.kind().bound()));
+                countAction(state, action.kind().bound()));
     }
 
     /**
      * Returns the action counters after one more action under this bound. Unlimited actions are not counted, because
      * the count would make otherwise equal states differ.
      */
-    private byte[] spent(SystemState state, Bound bound) {
-        return bound != null && limits[bound.ordinal()] > 0 ? state.countersAfter(bound.ordinal()) : state.spent();
+    private byte[] countAction(SystemState state, Bound bound) {
+        return bound != null && limits[bound.ordinal()] > 0
+                ? state.copyCountsAndIncrement(bound.ordinal())
+                : state.actionCounts();
     }
 
-    private CachedNode.CheckResult judge(CheckerState memory, CachedNode.Outcome outcome) {
+    private CachedNode.CheckResult checkOutcome(CheckerState memory, CachedNode.Outcome outcome) {
         return outcome.step() == null
                 ? new CachedNode.CheckResult(memory, null)
                 : outcome.remembered().computeIfAbsent(memory, before -> {
@@ -299,31 +303,32 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     /** Returns the outcomes of an action at its node. They are cached: the kernel runs only for the first call. */
-    private List<CachedNode.Outcome> outcomes(SystemState state, KernelAction action) {
+    private List<CachedNode.Outcome> computeOutcomes(SystemState state, KernelAction action) {
         CachedNode node = state.node(action.node());
         List<CachedNode.Outcome> known = node.outcomes.get(action);
         if (known != null) {
             return known;
         }
-        List<Step> steps = steps(state, action);
+        List<Step> steps = computeSteps(state, action);
         List<CachedNode.Outcome> made = new ArrayList<>();
         for (Step step : steps) {
-            CachedNode after = cached(action.node(), step.after());
+            CachedNode after = internNode(action.node(), step.after());
             if (after.withinBounds || step.violation() != null) {
-                made.add(outcome(action.node(), step, after));
+                made.add(createOutcome(action.node(), step, after));
             }
         }
         List<CachedNode.Outcome> other = node.outcomes.putIfAbsent(action, List.copyOf(made));
-        if (other == null) { // if two threads took the same action at once, only one counts it
+        // If two threads computed the same action concurrently, only the first one updates the counters.
+        if (other == null) {
             outcomeCount.addAndGet(made.size());
-            beyond.addAndGet(steps.size() - made.size());
+            stepsBeyondBounds.addAndGet(steps.size() - made.size());
         }
         return made;
     }
 
-    private CachedNode.Outcome outcome(int node, Step step, CachedNode after) {
+    private CachedNode.Outcome createOutcome(int node, Step step, CachedNode after) {
         List<Message> sent = step.sent().stream()
-                .map(each -> message(node, cluster.nodes().indexOf(each.to()), each.message()))
+                .map(each -> internMessage(node, cluster.nodes().indexOf(each.to()), each.message()))
                 .toList();
         return new CachedNode.Outcome(
                 after,
@@ -335,8 +340,8 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     /** Returns the steps that an action may cause: one for each combination of choices of the kernel. */
-    List<Step> steps(SystemState state, KernelAction action) {
-        return runner.get().steps(state.node(action.node()).state, action);
+    List<Step> computeSteps(SystemState state, KernelAction action) {
+        return runner.get().computeSteps(state.node(action.node()).state, action);
     }
 
     // ------------------------------------------------------------------ descriptions
@@ -348,10 +353,10 @@ public final class KernelModel implements Model<SystemState> {
             return clocks.describeJump();
         }
         return cluster.nodes().get(action.node()) + " " + action.kind().words()
-                + detail(state.node(action.node()).state, action);
+                + describeDetails(state.node(action.node()).state, action);
     }
 
-    private String detail(NodeState here, KernelAction action) {
+    private String describeDetails(NodeState here, KernelAction action) {
         return switch (action.kind()) {
             case DELIVER, DUPLICATE, DROP ->
                 " " + action.message().type() + " from " + cluster.nodes().get(action.sender()) + ": "
@@ -372,7 +377,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     @Override
-    public List<String> show(SystemState state) {
+    public List<String> describeState(SystemState state) {
         List<String> lines = new ArrayList<>();
         for (int node = 0; node < size; node++) {
             NodeState here = state.node(node).state;
@@ -392,17 +397,17 @@ public final class KernelModel implements Model<SystemState> {
         return lines;
     }
 
-    /** The nodes, in their order. */
+    /** Returns the nodes, in the order of configuration. */
     public List<NodeId> nodes() {
         return cluster.nodes();
     }
 
-    /** Whether a message that was received can be received again. */
-    boolean keepsMessages() {
+    /** Returns true if a message that was delivered can be delivered again. */
+    boolean canRedeliverMessages() {
         return network == Network.SET;
     }
 
-    /** The bounds of this space. */
+    /** Returns the bounds of this state space. */
     public Bounds bounds() {
         return bounds;
     }
@@ -415,12 +420,12 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     @Override
-    public long bytes() {
+    public long overheadBytes() {
         return nodes.size() * NODE_BYTES + outcomeCount.get() * OUTCOME_BYTES;
     }
 
     @Override
-    public long beyondBounds() {
-        return beyond.get();
+    public long skippedActionCount() {
+        return stepsBeyondBounds.get();
     }
 }

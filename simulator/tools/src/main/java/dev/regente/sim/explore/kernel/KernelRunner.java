@@ -17,67 +17,75 @@ import java.util.Map;
 final class KernelRunner {
     private final ExploredCluster cluster;
     private final boolean slowDisk;
-    private final Map<List<Object>, Kernel<Object>> kernels = new HashMap<>(); // never iterated: its order is undefined
+    // The order of this map does not matter, because it is never iterated.
+    private final Map<List<Object>, Kernel<Object>> kernels = new HashMap<>();
     private final RecordingHost host = new RecordingHost();
-    private final HandlerCall handling = HandlerCall.ofThread();
+    private final HandlerCall handling = HandlerCall.forCurrentThread();
 
-    /** @param slowDisk whether writes take time instead of being durable at once */
+    /**
+     * Creates a runner for the kernels of a cluster.
+     *
+     * @param slowDisk true if a write becomes durable in a separate step, false if it is durable immediately
+     */
     KernelRunner(ExploredCluster cluster, boolean slowDisk) {
         this.cluster = cluster;
         this.slowDisk = slowDisk;
     }
 
-    /** Returns a kernel in this state, valid until the next call; null if no process runs. */
-    Kernel<?> restore(int place, NodeState state) {
+    /**
+     * Returns a kernel restored to the given state, or null if the node is down. The kernel is valid only until the
+     * next call.
+     */
+    Kernel<?> restore(int nodeIndex, NodeState state) {
         if (state.kernel() == null) {
             return null;
         }
-        Kernel<Object> kernel = kernel(cluster.nodes().get(place), state);
+        Kernel<Object> kernel = obtainKernel(cluster.nodes().get(nodeIndex), state);
         kernel.restore(state.kernel());
         return kernel;
     }
 
     /** Returns the steps that an action may cause: one for each combination of choices of the kernel. */
-    List<Step> steps(NodeState before, KernelAction action) {
+    List<Step> computeSteps(NodeState before, KernelAction action) {
         NodeId node = cluster.nodes().get(action.node());
         NodeState withoutEvent =
                 switch (action.kind()) {
-                    case CRASH -> before.crashed((int) action.number(), cluster::keepsOnlyLast);
-                    case WIPE -> before.wiped();
-                    case RETURN -> before.returned((int) action.number());
+                    case CRASH -> before.afterCrash((int) action.number(), cluster::keepsOnlyLast);
+                    case WIPE -> before.afterDiskLoss();
+                    case RETURN -> before.afterRestoreFromBackup((int) action.number());
                     case DROP -> before;
-                    case TICK -> before.later(action.number());
+                    case TICK -> before.afterClockJump(action.number());
                     default -> null;
                 };
         if (withoutEvent != null) {
-            return List.of(stepWithoutEvent(node, action, before, withoutEvent));
+            return List.of(createStepWithoutEvent(node, action, before, withoutEvent));
         }
         List<Step> steps = new ArrayList<>();
-        host.firstCombination();
+        host.resetChoices();
         do {
-            steps.add(handle(node, before, action));
-        } while (host.nextCombination());
+            steps.add(executeEvent(node, before, action));
+        } while (host.advanceChoices());
         return steps;
     }
 
-    private static Step stepWithoutEvent(NodeId node, KernelAction action, NodeState before, NodeState after) {
+    private static Step createStepWithoutEvent(NodeId node, KernelAction action, NodeState before, NodeState after) {
         return new Step(action.kind(), node, null, before, after, List.of(), List.of(), List.of(), List.of(), "", null);
     }
 
-    private Step handle(NodeId node, NodeState before, KernelAction action) {
+    private Step executeEvent(NodeId node, NodeState before, KernelAction action) {
         NodeState begun =
                 switch (action.kind()) {
-                    case RESTART -> before.started(action.number());
-                    case DURABLE -> before.synced(cluster::keepsOnlyLast);
-                    case LINK -> before.linked((int) action.number(), action.connected());
+                    case RESTART -> before.afterStart(action.number());
+                    case DURABLE -> before.afterOldestWriteSynced(cluster::keepsOnlyLast);
+                    case LINK -> before.afterLinkChange((int) action.number(), action.connected());
                     default -> before;
                 };
-        Event<Object> event = event(node, before, action);
-        host.begin(begun);
+        Event<Object> event = createEvent(node, before, action);
+        host.prepareForEvent(begun);
         if (action.timer() != null) {
             host.timers.remove(action.timer());
         }
-        Kernel<Object> kernel = kernel(node, begun);
+        Kernel<Object> kernel = obtainKernel(node, begun);
         if (begun.kernel() != null) {
             kernel.restore(begun.kernel());
         }
@@ -87,10 +95,10 @@ final class KernelRunner {
         try {
             kernel.on(event, host);
             if (action.kind() == Step.Kind.RESTART) {
-                reportLinks(kernel, begun.links());
+                deliverLinkUpEvents(kernel, begun.links());
             }
             after = slowDisk ? begun : syncAll(kernel, begun);
-            after = after.handled(kernel.save(), List.copyOf(host.timers), host.pending, host.tickets);
+            after = after.afterEvent(kernel.save(), List.copyOf(host.timers), host.pending, host.tickets);
         } catch (InvariantBroken e) {
             violation = new BrokenProperty(e.invariant(), node + ": " + e.getMessage());
         } catch (RuntimeException e) {
@@ -99,7 +107,7 @@ final class KernelRunner {
             handling.end();
         }
         if (violation == null && !cluster.isSaveTested()) {
-            OwnKernel.requireSaved(kernel, kernel(node, after), () -> "after " + event + " on " + node);
+            OwnKernel.requireSaved(kernel, obtainKernel(node, after), () -> "after " + event + " on " + node);
         }
         return new Step(
                 action.kind(),
@@ -111,11 +119,11 @@ final class KernelRunner {
                 host.written,
                 host.notices,
                 host.explanations,
-                host.chosen(),
+                host.describeChoices(),
                 violation);
     }
 
-    private void reportLinks(Kernel<Object> kernel, long links) {
+    private void deliverLinkUpEvents(Kernel<Object> kernel, long links) {
         for (int peer = 0; peer < cluster.nodes().size(); peer++) {
             if (((links >> peer) & 1) != 0) {
                 kernel.on(new Event.LinkUp<>(cluster.nodes().get(peer)), host);
@@ -128,14 +136,14 @@ final class KernelRunner {
         NodeState now = begun;
         while (!host.pending.isEmpty()) {
             long ticket = host.pending.get(0).ticket();
-            now = now.handled(null, List.of(), host.pending, 0).synced(cluster::keepsOnlyLast);
+            now = now.afterEvent(null, List.of(), host.pending, 0).afterOldestWriteSynced(cluster::keepsOnlyLast);
             host.pending.remove(0);
             kernel.on(new Event.Durable<>(ticket), host);
         }
         return now;
     }
 
-    private Event<Object> event(NodeId node, NodeState before, KernelAction action) {
+    private Event<Object> createEvent(NodeId node, NodeState before, KernelAction action) {
         return switch (action.kind()) {
             case DELIVER, DUPLICATE ->
                 new Event.Received<>(
@@ -143,7 +151,7 @@ final class KernelRunner {
             case TIMER -> new Event.TimerFired<>(action.timer());
             case DURABLE -> new Event.Durable<>(before.pending().get(0).ticket());
             case RESTART ->
-                new Event.Started<>(new Restored(before.durable(), before.copies()), diskIdentity(node, before));
+                new Event.Started<>(new Restored(before.durable(), before.copies()), computeDiskId(node, before));
             case LINK -> {
                 NodeId peer = cluster.nodes().get((int) action.number());
                 yield action.connected() ? new Event.LinkUp<>(peer) : new Event.LinkDown<>(peer);
@@ -153,17 +161,21 @@ final class KernelRunner {
         };
     }
 
-    /** Returns a number that changes when the disk is lost, or with each process if the node has none. */
-    private long diskIdentity(NodeId node, NodeState state) {
+    /**
+     * Returns an id for the node's disk. The id changes when the disk is lost or, if the node has no persistent disk,
+     * at every restart.
+     */
+    private long computeDiskId(NodeId node, NodeState state) {
         return 1_000L * node.number() + state.wipes() + (cluster.keepsDisk(node) ? 0 : state.life()) + 1;
     }
 
     /**
-     * Returns a kernel that the caller must restore, unless the process is new. The instance is reused for all states
-     * of its node if its {@code restore} is known to overwrite all its state.
+     * Returns a kernel instance for the node. Unless the node has just started, the caller must restore the kernel's
+     * state. One instance is reused for all states of a node if its {@code restore} is known to overwrite every field.
      */
-    @SuppressWarnings("unchecked") // kernels receive only messages of kernels of the same class
-    private Kernel<Object> kernel(NodeId node, NodeState state) {
+    // Kernels receive messages only from kernels of the same class.
+    @SuppressWarnings("unchecked")
+    private Kernel<Object> obtainKernel(NodeId node, NodeState state) {
         boolean restarted = state.life() > 1;
         return state.kernel() == null || !cluster.isSaveTested()
                 ? (Kernel<Object>) cluster.kernel(node, restarted)

@@ -20,8 +20,9 @@ import java.util.function.Predicate;
  * @param timers the names of the running timers, sorted
  * @param durable the records on the disk by store, oldest first
  * @param pending the writes that are not durable yet, oldest first
- * @param tickets the number of writes of this process so far
- * @param links a bit for each node to which this one believes it has a connection
+ * @param tickets the number of writes that the current process has issued; each write is identified by its number,
+ *     called a ticket
+ * @param links a bit mask of the peers to which this node believes it is connected
  */
 public record NodeState(
         boolean up,
@@ -54,22 +55,24 @@ public record NodeState(
         return durable.getOrDefault(store, List.of());
     }
 
-    /** Returns the state with a new process, before it handles an event. */
-    NodeState started(long connected) {
+    /** Returns the state just after a process has started, before it handles its first event. */
+    NodeState afterStart(long connected) {
         return new NodeState(true, life + 1, wipes, copies, clock, null, List.of(), durable, List.of(), 0, connected);
     }
 
-    /** Returns the state after a crash that the oldest {@code kept} pending writes survived. */
-    NodeState crashed(int kept, Predicate<String> keepsOnlyLast) {
+    /**
+     * Returns the state after a crash. The oldest {@code kept} pending writes reach the disk, and the others are lost.
+     */
+    NodeState afterCrash(int kept, Predicate<String> keepsOnlyLast) {
         NodeState rest = this;
         for (int i = 0; i < kept; i++) {
-            rest = rest.synced(keepsOnlyLast);
+            rest = rest.afterOldestWriteSynced(keepsOnlyLast);
         }
         return down(life, wipes, copies, clock, rest.durable);
     }
 
     /** Returns the state after the loss of the process and the disk. */
-    NodeState wiped() {
+    NodeState afterDiskLoss() {
         return down(life, wipes + 1, 0, clock, Map.of());
     }
 
@@ -77,14 +80,14 @@ public record NodeState(
      * Returns the state after a crash in which the disk is replaced by an older copy. Each store keeps only its first
      * {@code records} records.
      */
-    NodeState returned(int records) {
+    NodeState afterRestoreFromBackup(int records) {
         Map<String, List<Value>> older = new TreeMap<>(durable);
         older.replaceAll((store, all) -> all.subList(0, Math.min(records, all.size())));
         return down(life, wipes, copies + 1, clock, older);
     }
 
     /** Returns the state in which the oldest pending write is durable. */
-    NodeState synced(Predicate<String> keepsOnlyLast) {
+    NodeState afterOldestWriteSynced(Predicate<String> keepsOnlyLast) {
         Write oldest = pending.get(0);
         List<Value> records = new ArrayList<>(keepsOnlyLast.test(oldest.store()) ? List.of() : durable(oldest.store()));
         records.add(oldest.record());
@@ -95,17 +98,17 @@ public record NodeState(
     }
 
     /** Returns the state after a connection to this peer opened or closed. */
-    NodeState linked(int peer, boolean connected) {
+    NodeState afterLinkChange(int peer, boolean connected) {
         long bits = connected ? links | (1L << peer) : (links & ~(1L << peer));
         return new NodeState(up, life, wipes, copies, clock, kernel, timers, durable, pending, tickets, bits);
     }
 
-    NodeState later(long nanos) {
+    NodeState afterClockJump(long nanos) {
         return new NodeState(up, life, wipes, copies, clock + nanos, kernel, timers, durable, pending, tickets, links);
     }
 
     /** Returns the state after an event, from the kernel's saved state and the effects that its host recorded. */
-    NodeState handled(Value saved, List<String> running, List<Write> writes, long lastTicket) {
+    NodeState afterEvent(Value saved, List<String> running, List<Write> writes, long lastTicket) {
         return new NodeState(up, life, wipes, copies, clock, saved, running, durable, writes, lastTicket, links);
     }
 }

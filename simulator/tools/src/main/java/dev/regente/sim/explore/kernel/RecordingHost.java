@@ -9,7 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/** A host that records the effects of a kernel, and enumerates all combinations of its choices. */
+/**
+ * The {@link Host} that kernels use during an exploration. It records a kernel's effects instead of performing them. It
+ * also enumerates all combinations of the kernel's random choices, so that an event can be handled once for each
+ * combination.
+ */
 final class RecordingHost implements Host<Object> {
     private static final int MAX_CHOICES = 256;
 
@@ -23,16 +27,19 @@ final class RecordingHost implements Host<Object> {
     long tickets;
 
     /**
-     * The value that each choice will return, set before the event. The two lists below hold each choice's number of
-     * possible values and its label.
+     * The value that each choice will return, set before the event. At the same index, {@link #choiceSizes} holds the
+     * choice's number of possible values and {@link #labels} its label.
      */
     private final List<Integer> choices = new ArrayList<>();
 
-    private final List<Integer> values = new ArrayList<>();
+    private final List<Integer> choiceSizes = new ArrayList<>();
     private final List<String> labels = new ArrayList<>();
 
-    /** Prepares for an event on a node in this state. */
-    void begin(NodeState state) {
+    /**
+     * Clears the recorded effects and loads the clock, timers and pending writes of the node that handles the next
+     * event.
+     */
+    void prepareForEvent(NodeState state) {
         now = state.clock();
         sent.clear();
         notices.clear();
@@ -43,21 +50,24 @@ final class RecordingHost implements Host<Object> {
         timers.clear();
         timers.addAll(state.timers());
         tickets = state.tickets();
-        values.clear();
+        choiceSizes.clear();
         labels.clear();
     }
 
     /** Starts the enumeration: every choice gets its first value. */
-    void firstCombination() {
+    void resetChoices() {
         choices.clear();
     }
 
-    /** Moves to the next combination: changes the last choice that has another value. False if there is none. */
-    boolean nextCombination() {
-        for (int last = values.size() - 1; last >= 0; last--) {
+    /**
+     * Advances to the next combination of choices by incrementing the last choice that has an untried value. Returns
+     * false if all combinations have been tried.
+     */
+    boolean advanceChoices() {
+        for (int last = choiceSizes.size() - 1; last >= 0; last--) {
             int next = choices.get(last) + 1;
             choices.subList(last, choices.size()).clear();
-            if (next < values.get(last)) {
+            if (next < choiceSizes.get(last)) {
                 choices.add(next);
                 return true;
             }
@@ -65,10 +75,10 @@ final class RecordingHost implements Host<Object> {
         return false;
     }
 
-    /** Describes the choices; empty if there were none. */
-    String chosen() {
+    /** Describes the choices made during the last event, or returns an empty string if there were none. */
+    String describeChoices() {
         StringBuilder words = new StringBuilder();
-        for (int i = 0; i < values.size(); i++) {
+        for (int i = 0; i < choiceSizes.size(); i++) {
             words.append(i == 0 ? ", choosing " : " ")
                     .append(labels.get(i))
                     .append('=')
@@ -83,12 +93,12 @@ final class RecordingHost implements Host<Object> {
             throw new IllegalArgumentException("choice \"" + label + "\" has " + n
                     + " values; explore tries every value, and supports 1 to " + MAX_CHOICES);
         }
-        values.add(n);
+        choiceSizes.add(n);
         labels.add(label);
-        if (choices.size() < values.size()) {
+        if (choices.size() < choiceSizes.size()) {
             choices.add(0);
         }
-        return choices.get(values.size() - 1);
+        return choices.get(choiceSizes.size() - 1);
     }
 
     @Override

@@ -14,10 +14,12 @@ public interface StateChecks {
     /** Returns the memory before the first step. */
     Object begin();
 
-    /** Whether this step may change the memory; if not, {@link #after} is not called. */
+    /** Returns true if the step may change the memory. {@link #after} is called only for such steps. */
     boolean concerns(Step step);
 
-    /** Returns the violation that this step alone shows; null if there is none. */
+    /**
+     * Checks the properties that need no history. Returns the violation that the step causes, or null if there is none.
+     */
     default BrokenProperty check(Step step) {
         return null;
     }
@@ -26,18 +28,19 @@ public interface StateChecks {
     Object after(Object memory, Step step, Consumer<BrokenProperty> broken);
 
     /**
-     * Extracts the information about one node that {@link #judge} needs. Called once for each state of a node.
+     * Extracts the information about one node that {@link #judge} needs. The model checker calls this once for each
+     * state of a node.
      *
-     * @param kernel the node's kernel in this state; null if no process runs
+     * @param kernel the node's kernel in this state, or null if the node is down
      */
     default Object fact(NodeState node, Kernel<?> kernel) {
         return null;
     }
 
     /**
-     * Returns the violations in the state of a cluster.
+     * Checks a state of the whole cluster and returns the violated properties.
      *
-     * @param facts the results of {@link #fact}, by node
+     * @param facts the result of {@link #fact} for each node
      */
     default List<BrokenProperty> judge(Object memory, List<Object> facts) {
         return List.of();
@@ -47,7 +50,7 @@ public interface StateChecks {
      * Returns the properties that are violated if the run ends with this memory. A run ends when no message, timer or
      * write is pending.
      */
-    default List<BrokenProperty> judgeEnd(Object memory) {
+    default List<BrokenProperty> checkFinalState(Object memory) {
         return List.of();
     }
 }

@@ -9,14 +9,14 @@ import dev.regente.sim.explore.search.BrokenProperty;
 import java.util.List;
 
 /**
- * An event on one node, with its effects.
+ * The result of executing one action on one node: the node's state before and after, and the effects of its kernel.
  *
  * @param event the event that the kernel handled; null if there was none
  * @param sent the messages sent, in order
  * @param written the writes started, in order
  * @param notices the notices published, in order
- * @param explanations the explanations of the kernel, in order
- * @param choice the choices of the kernel in words; empty if there were none
+ * @param explanations the reasons that the kernel gave for its decisions, in order
+ * @param choice a description of the random choices that the kernel made; empty if it made none
  * @param violation the violation that the kernel itself detected; null if there was none
  */
 public record Step(
@@ -48,15 +48,15 @@ public record Step(
         DELIVER("receives", null),
         /** A timer expires. */
         TIMER("timer", Bound.TIMERS),
-        /** The oldest write becomes durable. */
+        /** The oldest pending write becomes durable. */
         DURABLE("has written", null),
-        /** A process ends; some of the pending writes are on the disk. */
+        /** A node crashes. Some of its pending writes may have reached the disk. */
         CRASH("crashes", Bound.CRASHES),
         /** A process starts. */
         RESTART("restarts", Bound.RESTARTS),
-        /** A process ends and its disk is lost. */
+        /** A node crashes and loses its disk. */
         WIPE("loses its disk", Bound.WIPES),
-        /** A process ends, and its disk is restored from an older copy. */
+        /** A node crashes, and its disk is restored from an older backup. */
         RETURN("returns from a copy", Bound.RETURNS),
         /** A connection opens or closes. */
         LINK("hears of a connection", Bound.LINKS),
@@ -77,12 +77,12 @@ public record Step(
             this.bound = bound;
         }
 
-        /** The verb in a list of steps. */
+        /** Returns the phrase that describes this kind of action in a list of steps, such as "receives". */
         String words() {
             return words;
         }
 
-        /** The bound on the number of these actions; null if there is none. */
+        /** Returns the bound that limits the number of actions of this kind, or null if they are unlimited. */
         Bound bound() {
             return bound;
         }

@@ -2,7 +2,10 @@ package dev.regente.sim.explore.kernel;
 
 import java.util.Arrays;
 
-/** A state of the cluster. Immutable. */
+/**
+ * An immutable state of the whole cluster during an exploration: all nodes, the messages in flight, and the number of
+ * faults so far.
+ */
 public final class SystemState {
     private final CachedNode[] nodes;
     final InFlightMessages messages;
@@ -11,7 +14,7 @@ public final class SystemState {
     /** The state of the application. */
     final CheckerState application;
     /** For each bound, how many of the actions that it limits have happened so far. */
-    private final byte[] spent;
+    private final byte[] actionCounts;
 
     final long hash;
 
@@ -20,50 +23,50 @@ public final class SystemState {
             InFlightMessages messages,
             CheckerState checks,
             CheckerState application,
-            byte... spent) {
+            byte... actionCounts) {
         this.nodes = nodes;
         this.messages = messages;
         this.checks = checks;
         this.application = application;
-        this.spent = spent;
-        long sum = Hash.of(messages.hash, Arrays.hashCode(spent));
+        this.actionCounts = actionCounts;
+        long sum = Hash.of(messages.hash, Arrays.hashCode(actionCounts));
         for (CachedNode node : nodes) {
             sum = Hash.of(sum, node.hash);
         }
         this.hash = Hash.of(Hash.of(sum, checks.hash()), application.hash());
     }
 
-    CachedNode node(int place) {
-        return nodes[place];
+    CachedNode node(int nodeIndex) {
+        return nodes[nodeIndex];
     }
 
-    int spent(int bound) {
-        return spent[bound];
+    int actionCount(int bound) {
+        return actionCounts[bound];
     }
 
     SystemState with(InFlightMessages others) {
-        return new SystemState(nodes, others, checks, application, spent);
+        return new SystemState(nodes, others, checks, application, actionCounts);
     }
 
     /** Returns a copy in which all action counters are zero. */
     SystemState withCountersReset() {
-        return new SystemState(nodes, messages, checks, application, new byte[spent.length]);
+        return new SystemState(nodes, messages, checks, application, new byte[actionCounts.length]);
     }
 
-    CachedNode[] nodesWith(int place, CachedNode node) {
+    CachedNode[] copyNodesWith(int nodeIndex, CachedNode node) {
         CachedNode[] changed = nodes.clone();
-        changed[place] = node;
+        changed[nodeIndex] = node;
         return changed;
     }
 
     /** Returns a copy of the action counters, with the counter of this bound incremented. */
-    byte[] countersAfter(int bound) {
-        byte[] more = spent.clone();
+    byte[] copyCountsAndIncrement(int bound) {
+        byte[] more = actionCounts.clone();
         more[bound]++;
         return more;
     }
 
-    byte[] spent() {
-        return spent;
+    byte[] actionCounts() {
+        return actionCounts;
     }
 }

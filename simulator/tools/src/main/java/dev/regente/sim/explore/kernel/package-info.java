@@ -1,8 +1,9 @@
 /**
- * The state space of a cluster of kernels: every delivery, timer, finished write and fault is an action. The kernels
- * are the classes that run in production; this package uses only the kernel contract.
+ * The state space of a cluster of kernels (deterministic state machines), in which every message delivery, timer
+ * expiry, completed write and fault is an action. The kernels are the classes that run in production; this package uses
+ * only their public interface.
  *
- * <p>An action changes one node. So each state of a single node is kept once, with the outcomes of its actions, and a
- * kernel runs only for new states and actions.
+ * <p>An action changes only one node. Each state of a single node is therefore stored once, together with the outcomes
+ * of its actions, and a kernel is executed only for a new combination of state and action.
  */
 package dev.regente.sim.explore.kernel;

@@ -5,15 +5,22 @@ package dev.regente.sim.explore.search;
  * different states must be equal.
  */
 public interface Action {
-    /** The node at which the action happens, from 0; -1 for all nodes. */
+    /** Returns the zero-based index of the node at which the action happens, or -1 if it affects all nodes. */
     int node();
 
-    /** The node that sent the message that is received, from 0; -1 if none is received. */
+    /**
+     * Returns the zero-based index of the node that sent the received message, or -1 if the action receives no message.
+     */
     int sender();
 
-    /** The kind of the action: equal for all actions of the same kind. */
+    /**
+     * Returns a key for the kind of the action, such as delivery or crash. Random schedulers group actions by this key.
+     */
     Object kind();
 
-    /** The source of the action: equal for all messages on one link, and for all expiries of one timer. */
+    /**
+     * Returns a key for the origin of the action. All messages on one link have equal keys, as do all expiries of one
+     * timer.
+     */
     Object source();
 }

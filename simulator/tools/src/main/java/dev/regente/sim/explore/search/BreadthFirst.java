@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * A breadth-first search of all states: no path to a violation is shorter than the first one found. Threads expand
- * slices of a level; one thread then adds the successors in the order of the slices. So results do not depend on the
- * number of threads.
+ * Searches all states of a model breadth first, so the first violation found has a shortest path. Worker threads
+ * compute the successors for slices of the current level, and one thread then adds them in slice order. The results
+ * therefore do not depend on the number of threads.
  */
 public final class BreadthFirst<S> {
     private static final int SLICE = 256;
 
     private final Model<S> model;
     private final Limits limits;
-    private final boolean all;
+    private final boolean continueAfterViolation;
     private final SearchMonitor monitor;
     private final StateTable seen = new StateTable();
-    private final Map<String, Found<S>> found = new LinkedHashMap<>();
+    private final Map<String, FoundViolation<S>> found = new LinkedHashMap<>();
     private List<S> level = new ArrayList<>();
     private List<S> next = new ArrayList<>();
     private int visited;
@@ -31,22 +31,22 @@ public final class BreadthFirst<S> {
     private record Successor<S>(long from, long hash, Finding.Step<S> step) {}
 
     /** A violation, the hash of the state before it, and the step that caused it. */
-    private record Found<S>(BrokenProperty violation, long from, Finding.Step<S> last) {}
+    private record FoundViolation<S>(BrokenProperty violation, long from, Finding.Step<S> last) {}
 
     /**
      * Creates a search.
      *
-     * @param all whether to continue after the level of the first violation
-     * @param progress receives a line about once a second
+     * @param continueAfterViolation whether to continue after the level of the first violation
+     * @param progress receives a progress message about once a second
      */
-    public BreadthFirst(Model<S> model, Limits limits, boolean all, Consumer<String> progress) {
+    public BreadthFirst(Model<S> model, Limits limits, boolean continueAfterViolation, Consumer<String> progress) {
         this.model = model;
         this.limits = limits;
-        this.all = all;
+        this.continueAfterViolation = continueAfterViolation;
         this.monitor = new SearchMonitor(limits, progress);
     }
 
-    /** Runs the search; may be called once. */
+    /** Runs the search. Call this at most once per instance. */
     public SearchResult<S> run() {
         return run(model.initial());
     }
@@ -64,12 +64,13 @@ public final class BreadthFirst<S> {
             }
             stopped = searchLevels(workers);
         } catch (OutOfMemoryError e) {
-            stopped = "memory ran out"; // more than was estimated; the results so far are correct
+            // The search used more memory than estimated. The results so far are still correct.
+            stopped = "memory ran out";
         }
         long left = stopped.isEmpty() ? 0 : level.size() - visited + next.size();
         List<Finding<S>> findings = new ArrayList<>();
         found.values().forEach(each -> findings.add(reconstructPath(starts, each)));
-        return new SearchResult<>(generated, seen.size(), depth, stopped, left, monitor.nanos(), findings);
+        return new SearchResult<>(generated, seen.size(), depth, stopped, left, monitor.elapsedNanos(), findings);
     }
 
     private String searchLevels(Workers workers) {
@@ -81,35 +82,40 @@ public final class BreadthFirst<S> {
             if (depth > limits.depth()) {
                 return "the depth of " + limits.depth() + " actions is reached";
             }
-            if (!found.isEmpty() && !all) {
+            if (!found.isEmpty() && !continueAfterViolation) {
                 return "something was found";
             }
             while (visited < level.size()) {
-                String stopped = monitor.reachedLimit(seen, seen.size(), "states", bytes());
+                String stopped = monitor.describeReachedLimit(seen, seen.size(), "states", estimateMemoryBytes());
                 if (!stopped.isEmpty()) {
                     return stopped;
                 }
-                expand(workers);
-                monitor.report(
-                        generated, seen.size(), depth, level.size() - visited + next.size(), bytes() + seen.bytes());
+                expandNextSlices(workers);
+                monitor.reportProgressIfDue(
+                        generated,
+                        seen.size(),
+                        depth,
+                        level.size() - visited + next.size(),
+                        estimateMemoryBytes() + seen.bytes());
             }
         }
         return "";
     }
 
-    private void expand(Workers workers) {
+    private void expandNextSlices(Workers workers) {
         int from = visited;
         int slices = Math.min(4 * limits.threads(), (level.size() - from + SLICE - 1) / SLICE);
         visited = Math.min(level.size(), from + slices * SLICE);
         int to = visited;
         for (List<Successor<S>> slice : workers.all(
-                slices, i -> successors(level.subList(from + i * SLICE, Math.min(to, from + (i + 1) * SLICE))))) {
+                slices,
+                i -> computeSuccessors(level.subList(from + i * SLICE, Math.min(to, from + (i + 1) * SLICE))))) {
             generated += slice.size();
             slice.forEach(this::visit);
         }
     }
 
-    private List<Successor<S>> successors(List<S> states) {
+    private List<Successor<S>> computeSuccessors(List<S> states) {
         List<Successor<S>> successors = new ArrayList<>();
         for (S state : states) {
             long from = model.hash(state);
@@ -134,21 +140,24 @@ public final class BreadthFirst<S> {
     }
 
     private void recordViolation(BrokenProperty violation, Successor<S> successor) {
-        found.putIfAbsent(violation.property(), new Found<>(violation, successor.from(), successor.step()));
+        found.putIfAbsent(violation.property(), new FoundViolation<>(violation, successor.from(), successor.step()));
     }
 
-    private long bytes() {
-        return model.bytes() + (long) (level.size() + next.size()) * model.stateBytes();
+    private long estimateMemoryBytes() {
+        return model.overheadBytes() + (long) (level.size() + next.size()) * model.stateBytes();
     }
 
-    /** Reconstructs the path to a violation: back to the initial state by hashes, then forward by actions. */
-    private Finding<S> reconstructPath(List<S> starts, Found<S> one) {
+    /**
+     * Reconstructs the path to a violation. Follows the stored parent hashes back to the initial state, and then
+     * executes the actions forward again to recover the steps.
+     */
+    private Finding<S> reconstructPath(List<S> starts, FoundViolation<S> one) {
         if (one.last().action() == null) {
             return new Finding<>(one.violation(), one.last().outcome().state(), List.of());
         }
         List<Long> hashes = new ArrayList<>(List.of(one.from()));
-        while (seen.parent(hashes.get(0)) != hashes.get(0)) {
-            hashes.add(0, seen.parent(hashes.get(0)));
+        while (seen.findParent(hashes.get(0)) != hashes.get(0)) {
+            hashes.add(0, seen.findParent(hashes.get(0)));
         }
         S start = starts.stream()
                 .filter(state -> model.hash(state) == hashes.get(0))
@@ -157,7 +166,7 @@ public final class BreadthFirst<S> {
         List<Finding.Step<S>> steps = new ArrayList<>();
         S state = start;
         for (long hash : hashes.subList(1, hashes.size())) {
-            Finding.Step<S> step = successors(List.of(state)).stream()
+            Finding.Step<S> step = computeSuccessors(List.of(state)).stream()
                     .filter(each -> each.hash() == hash)
                     .findFirst()
                     .orElseThrow(() -> new IllegalStateException(

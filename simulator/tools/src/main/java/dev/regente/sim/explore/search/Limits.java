@@ -1,17 +1,17 @@
 package dev.regente.sim.explore.search;
 
 /**
- * The limits of a search.
+ * The resource limits at which a state-space search stops, even if it is incomplete.
  *
- * @param depth the longest path, in actions
- * @param states approximate number of distinct states or, in random walks, of actions
- * @param bytes approximate memory
- * @param nanos duration
- * @param threads number of threads, which changes no result
+ * @param depth the maximum length of a path, in actions
+ * @param states the approximate maximum number of distinct states or, for random walks, of actions
+ * @param bytes the approximate maximum memory use
+ * @param nanos the maximum duration of the search
+ * @param threads the number of worker threads, which does not affect the result
  */
 public record Limits(int depth, long states, long bytes, long nanos, int threads) {
     /** Returns the default limits: half an hour, four fifths of the heap, and all cores. */
-    public static Limits standard() {
+    public static Limits defaults() {
         Runtime java = Runtime.getRuntime();
         return new Limits(
                 Integer.MAX_VALUE,

@@ -3,26 +3,30 @@ package dev.regente.sim.explore.search;
 import java.util.List;
 
 /**
- * A state space. Several threads call its methods at once.
+ * A state space that the searches in this package can explore: its initial states, the actions possible in each state,
+ * and the properties to check. Implementations must be thread-safe.
  *
- * @param <S> an immutable state
+ * @param <S> the type of the states, which must be immutable
  */
 public interface Model<S> {
-    /** The initial states. */
+    /** Returns the initial states. */
     List<S> initial();
 
     /** Returns the actions that are possible in a state, in an order that depends only on the state. */
     List<Action> actions(S state);
 
-    /** Returns one outcome of an action for each combination of choices of a kernel; none if a bound forbids it. */
+    /**
+     * Executes an action and returns its possible outcomes, one for each combination of random choices. Returns an
+     * empty list if every outcome would exceed a bound.
+     */
     List<Outcome<S>> take(S state, Action action);
 
     /**
      * An outcome of an action.
      *
      * @param state the state afterwards
-     * @param choice the choices in words; empty if there were none
-     * @param violation the violation by the action itself; null if there is none
+     * @param choice a description of the random choices that led to this outcome; empty if there were none
+     * @param violation the violation that the action itself caused, or null if it caused none
      */
     record Outcome<S>(S state, String choice, BrokenProperty violation) {}
 
@@ -32,8 +36,11 @@ public interface Model<S> {
     /** Returns the violations in a state. */
     List<BrokenProperty> check(S state);
 
-    /** Returns the violation of an outcome, by the action or else in the state; null if there is none. */
-    default BrokenProperty violation(Outcome<S> outcome) {
+    /**
+     * Returns the violation that the action caused or, failing that, the first violation in the resulting state.
+     * Returns null if there is neither.
+     */
+    default BrokenProperty findViolation(Outcome<S> outcome) {
         return outcome.violation() != null
                 ? outcome.violation()
                 : check(outcome.state()).stream().findFirst().orElse(null);
@@ -43,18 +50,18 @@ public interface Model<S> {
     String describe(S state, Action action);
 
     /** Describes a state, with one line for each part of it. */
-    List<String> show(S state);
+    List<String> describeState(S state);
 
-    /** The approximate size in bytes of a state that waits to be visited. */
+    /** Returns the approximate size in bytes of one state in the search queue. */
     int stateBytes();
 
-    /** The approximate memory in bytes that the model uses besides the states. */
-    default long bytes() {
+    /** Returns the approximate memory in bytes that the model uses besides the states. */
+    default long overheadBytes() {
         return 0;
     }
 
-    /** The number of actions that were not taken because a bound forbids them. */
-    default long beyondBounds() {
+    /** Returns the number of actions that were not taken because a bound forbids them. */
+    default long skippedActionCount() {
         return 0;
     }
 }

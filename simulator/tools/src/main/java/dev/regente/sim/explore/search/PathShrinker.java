@@ -6,7 +6,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 
-/** Shortens the path to a violation: leaves out steps as long as the same property is violated. */
+/** Shortens the path to a violation by removing steps for as long as the remaining steps violate the same property. */
 public final class PathShrinker<S> {
     private final Model<S> model;
     private final Finding<S> found;
@@ -17,7 +17,7 @@ public final class PathShrinker<S> {
     }
 
     /**
-     * Returns the shortest path that was found.
+     * Shrinks a finding and returns the shortest path that could be found within the time limit.
      *
      * @param nanos the time limit
      */
@@ -25,7 +25,7 @@ public final class PathShrinker<S> {
         long begun = System.nanoTime();
         PathShrinker<S> shrinker = new PathShrinker<>(model, found);
         List<Finding.Step<S>> all =
-                shrinker.execute(shrinker.causalSteps()).map(Finding::steps).orElse(found.steps());
+                shrinker.execute(shrinker.findCausalSteps()).map(Finding::steps).orElse(found.steps());
         return shrinker.execute(DeltaDebugging.minimize(
                         all,
                         steps -> System.nanoTime() - begun < nanos
@@ -33,8 +33,11 @@ public final class PathShrinker<S> {
                 .orElse(found);
     }
 
-    /** Returns the steps on which the last one may depend: earlier ones at its node, at the sender, and so on. */
-    private List<Finding.Step<S>> causalSteps() {
+    /**
+     * Returns the last step and the steps on which it may causally depend: the earlier steps on its node and on the
+     * sender of its message, and transitively the steps on which those depend.
+     */
+    private List<Finding.Step<S>> findCausalSteps() {
         BitSet nodes = new BitSet();
         List<Finding.Step<S>> kept = new ArrayList<>();
         for (int i = found.steps().size() - 1; i >= 0; i--) {
@@ -52,7 +55,10 @@ public final class PathShrinker<S> {
         return kept;
     }
 
-    /** Executes those of the steps that are possible; returns empty if they do not violate the property. */
+    /**
+     * Executes the steps, skipping any that are no longer possible. Returns the resulting finding, or empty if the
+     * steps do not violate the original property.
+     */
     private Optional<Finding<S>> execute(List<Finding.Step<S>> steps) {
         List<Finding.Step<S>> taken = new ArrayList<>();
         S state = found.start();
@@ -66,7 +72,7 @@ public final class PathShrinker<S> {
             if (outcome.isPresent()) {
                 taken.add(new Finding.Step<>(step.action(), outcome.get()));
                 state = outcome.get().state();
-                BrokenProperty violation = model.violation(outcome.get());
+                BrokenProperty violation = model.findViolation(outcome.get());
                 if (violation != null) {
                     return violation.property().equals(found.violation().property())
                             ? Optional.of(new Finding<>(violation, found.start(), taken))

@@ -7,12 +7,12 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /**
- * Random walks from the initial states until a violation is found or a limit is reached. A walk depends only on the
- * seed and its own number, and the lowest-numbered walk with a violation counts. So results do not depend on the number
- * of threads.
+ * Searches a model by random walks from its initial states, until a violation is found or a limit is reached. Each walk
+ * depends only on the seed and on the walk's number, and the violation of the lowest-numbered walk is reported. The
+ * results therefore do not depend on the number of threads.
  */
 public final class RandomWalks<S> {
-    private static final List<Strategy> IN_TURN = List.of(Strategy.PCT, Strategy.POS, Strategy.SWARM);
+    private static final List<Strategy> PORTFOLIO_STRATEGIES = List.of(Strategy.PCT, Strategy.POS, Strategy.SWARM);
     private static final int WALKS_PER_ROUND = 32;
     /**
      * The default number of steps in a walk. It is small because most violations appear early, and because starting a
@@ -32,8 +32,9 @@ public final class RandomWalks<S> {
     /**
      * Creates a search by this strategy.
      *
-     * @param limits the depth limits each walk; the states limit the actions of all walks together
-     * @param progress receives a line about once a second
+     * @param limits {@link Limits#depth} limits the length of each walk, and {@link Limits#states} the total number of
+     *     actions in all walks
+     * @param progress receives a progress message about once a second
      */
     public RandomWalks(Model<S> model, Strategy strategy, long seed, Limits limits, Consumer<String> progress) {
         this.model = model;
@@ -43,7 +44,7 @@ public final class RandomWalks<S> {
         this.monitor = new SearchMonitor(limits, progress);
     }
 
-    /** Runs the walks; may be called once. */
+    /** Runs the walks. Call this at most once per instance. */
     public SearchResult<S> run() {
         long walks = 0;
         long actions = 0;
@@ -54,7 +55,7 @@ public final class RandomWalks<S> {
             while (stopped.isEmpty()) {
                 long first = walks;
                 walks += WALKS_PER_ROUND;
-                for (Finding<S> walk : workers.all(WALKS_PER_ROUND, i -> walk(first + i))) {
+                for (Finding<S> walk : workers.all(WALKS_PER_ROUND, i -> runWalk(first + i))) {
                     actions += walk.steps().size();
                     longest = Math.max(longest, walk.steps().size());
                     walk.steps()
@@ -66,21 +67,24 @@ public final class RandomWalks<S> {
                     }
                 }
                 if (stopped.isEmpty()) {
-                    stopped = monitor.reachedLimit(seen, actions, "actions", model.bytes());
+                    stopped = monitor.describeReachedLimit(seen, actions, "actions", model.overheadBytes());
                 }
-                monitor.report(actions, seen.size(), longest, 0, model.bytes() + seen.bytes());
+                monitor.reportProgressIfDue(actions, seen.size(), longest, 0, model.overheadBytes() + seen.bytes());
             }
         } catch (OutOfMemoryError e) {
-            stopped = "memory ran out"; // more than was estimated; the results so far are correct
+            // The search used more memory than estimated. The results so far are still correct.
+            stopped = "memory ran out";
         }
-        return new SearchResult<>(actions, seen.size(), longest, stopped, 0, monitor.nanos(), findings);
+        return new SearchResult<>(actions, seen.size(), longest, stopped, 0, monitor.elapsedNanos(), findings);
     }
 
-    /** Runs one walk; its violation is null if it found none. */
-    private Finding<S> walk(long number) {
+    /** Runs one walk and returns its steps. The violation in the result is null if the walk found none. */
+    private Finding<S> runWalk(long number) {
         SplittableRandom random = new SplittableRandom(seed * 1_000_000_007L + number);
         int length = limits.depth() == Integer.MAX_VALUE ? DEFAULT_LENGTH : Math.min(MAX_LENGTH, limits.depth());
-        Strategy own = strategy == Strategy.PORTFOLIO ? IN_TURN.get((int) (number % IN_TURN.size())) : strategy;
+        Strategy own = strategy == Strategy.PORTFOLIO
+                ? PORTFOLIO_STRATEGIES.get((int) (number % PORTFOLIO_STRATEGIES.size()))
+                : strategy;
         Scheduler scheduler = Scheduler.of(own, random, length);
         List<S> starts = model.initial();
         S start = starts.get(random.nextInt(starts.size()));
@@ -88,19 +92,22 @@ public final class RandomWalks<S> {
         List<Finding.Step<S>> steps = new ArrayList<>();
         BrokenProperty violation = null;
         while (violation == null && steps.size() < length && !monitor.isTimeUp()) {
-            Finding.Step<S> step = step(state, scheduler, random);
+            Finding.Step<S> step = takeRandomStep(state, scheduler, random);
             if (step == null) {
                 break;
             }
             steps.add(step);
             state = step.outcome().state();
-            violation = model.violation(step.outcome());
+            violation = model.findViolation(step.outcome());
         }
         return new Finding<>(violation, start, steps);
     }
 
-    /** Returns a possible action with a random one of its outcomes; null if no action is possible. */
-    private Finding.Step<S> step(S state, Scheduler scheduler, SplittableRandom random) {
+    /**
+     * Lets the scheduler choose an action, executes it and picks one of its outcomes at random. Returns null if no
+     * action is possible.
+     */
+    private Finding.Step<S> takeRandomStep(S state, Scheduler scheduler, SplittableRandom random) {
         List<Action> actions = new ArrayList<>(model.actions(state));
         while (!actions.isEmpty()) {
             Action action = scheduler.choose(actions);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Schedules the actions of one random walk. */
+/** Chooses the next action in each step of one random walk. */
 interface Scheduler {
     /** Returns one of these actions; there must be at least one. */
     Action choose(List<Action> actions);
@@ -18,26 +18,28 @@ interface Scheduler {
             case PCT -> new PctScheduler(random, length);
             case POS -> new PosScheduler(random);
             case SWARM -> new SwarmScheduler(random);
-            default -> throw new IllegalArgumentException(strategy.word() + " is not a random-walk strategy");
+            default -> throw new IllegalArgumentException(strategy.optionValue() + " is not a random-walk strategy");
         };
     }
 
     /**
-     * Probabilistic concurrency testing: each action source has a random priority, and the highest runs first. At a few
-     * random steps, the highest source is demoted to the lowest priority.
+     * Probabilistic concurrency testing (PCT): each source of actions, such as a link or a timer, has a random
+     * priority, and the source with the highest priority runs first. At a few random steps, that source is demoted to
+     * the lowest priority.
      */
     final class PctScheduler implements Scheduler {
         private static final int MAX_CHANGES = 5;
 
         private final SplittableRandom random;
-        private final Map<Object, Integer> priorities = new HashMap<>(); // never iterated: its order is undefined
-        private final Set<Integer> changes = new HashSet<>(); // never iterated: its order is undefined
+        private final Map<Object, Integer> priorities = new HashMap<>(); // only used for lookups
+        private final Set<Integer> changes = new HashSet<>(); // only used for lookups
         private int step;
         private int lowest;
 
         PctScheduler(SplittableRandom random, int length) {
             this.random = random;
-            // violations may need early changes: all changes are in a first part of the walk, of random length
+            // Some violations need early priority changes, so all changes are placed in a prefix of the walk, whose
+            // length is random.
             int part = Math.max(2, length >> random.nextInt(6));
             for (int i = random.nextInt(MAX_CHANGES + 1); i > 0; i--) {
                 changes.add(random.nextInt(part));
@@ -46,15 +48,15 @@ interface Scheduler {
 
         @Override
         public Action choose(List<Action> actions) {
-            Action best = highest(actions);
+            Action best = findHighestPriority(actions);
             if (changes.contains(step++)) {
                 priorities.put(best.source(), --lowest);
-                best = highest(actions);
+                best = findHighestPriority(actions);
             }
             return best;
         }
 
-        private Action highest(List<Action> actions) {
+        private Action findHighestPriority(List<Action> actions) {
             Action best = actions.get(0);
             int highest = Integer.MIN_VALUE;
             int equal = 0;
@@ -77,7 +79,7 @@ interface Scheduler {
      */
     final class PosScheduler implements Scheduler {
         private final SplittableRandom random;
-        private final Map<Action, Long> priorities = new HashMap<>(); // never iterated: its order is undefined
+        private final Map<Action, Long> priorities = new HashMap<>(); // only used for lookups
 
         PosScheduler(SplittableRandom random) {
             this.random = random;
@@ -104,21 +106,21 @@ interface Scheduler {
     }
 
     /**
-     * Swarm testing: disables some kinds of actions, gives random weights to the others, and slows down one source in
-     * eight.
+     * Swarm testing: disables some kinds of actions, gives random weights to the others, and makes one in eight sources
+     * of actions (links or timers) less likely to be chosen.
      */
     final class SwarmScheduler implements Scheduler {
         private static final int NORMAL_SPEED = 16;
 
         private final SplittableRandom random;
-        private final Map<Object, Integer> weights = new HashMap<>(); // never iterated: its order is undefined
-        private final Map<Object, Boolean> slow = new HashMap<>(); // never iterated: its order is undefined
+        private final Map<Object, Integer> weights = new HashMap<>(); // only used for lookups
+        private final Map<Object, Boolean> slow = new HashMap<>(); // only used for lookups
 
         SwarmScheduler(SplittableRandom random) {
             this.random = random;
         }
 
-        private int weight(Action action) {
+        private int drawWeight(Action action) {
             int weight =
                     weights.computeIfAbsent(action.kind(), kind -> random.nextInt(3) == 0 ? 0 : 1 << random.nextInt(5));
             boolean isSlow = slow.computeIfAbsent(action.source(), source -> random.nextInt(8) == 0);
@@ -127,14 +129,14 @@ interface Scheduler {
 
         @Override
         public Action choose(List<Action> actions) {
-            int sum = actions.stream().mapToInt(this::weight).sum();
+            int sum = actions.stream().mapToInt(this::drawWeight).sum();
             if (sum == 0) {
                 return actions.get(random.nextInt(actions.size()));
             }
             int drawn = random.nextInt(sum);
             int last = -1;
             while (drawn >= 0) {
-                drawn -= weight(actions.get(++last));
+                drawn -= drawWeight(actions.get(++last));
             }
             return actions.get(last);
         }

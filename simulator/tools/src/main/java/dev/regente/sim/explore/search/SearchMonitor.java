@@ -17,24 +17,24 @@ final class SearchMonitor {
         this.progress = progress;
     }
 
-    long nanos() {
+    long elapsedNanos() {
         return System.nanoTime() - start;
     }
 
     boolean isTimeUp() {
-        return nanos() > limits.nanos();
+        return elapsedNanos() > limits.nanos();
     }
 
     /**
-     * Describes the limit that is reached; empty if none is.
+     * Returns a description of the limit that the search has reached, or an empty string if it may continue.
      *
      * @param used the number of states or actions so far
-     * @param what the unit of {@code used}, for the description
-     * @param bytes the memory used besides the table
+     * @param unit the unit of {@code used}, for the description
+     * @param bytes the memory used in addition to the table of visited states
      */
-    String reachedLimit(StateTable seen, long used, String what, long bytes) {
+    String describeReachedLimit(StateTable seen, long used, String unit, long bytes) {
         if (used >= limits.states()) {
-            return "the budget of " + limits.states() + " " + what + " is used up";
+            return "the budget of " + limits.states() + " " + unit + " is used up";
         }
         if (isTimeUp()) {
             return "the time is up";
@@ -47,7 +47,7 @@ final class SearchMonitor {
                 : "";
     }
 
-    void report(long generated, long distinct, int depth, long waiting, long bytes) {
+    void reportProgressIfDue(long generated, long distinct, int depth, long waiting, long bytes) {
         if (System.nanoTime() - lastReport > SECOND) {
             lastReport = System.nanoTime();
             progress.accept(String.format(

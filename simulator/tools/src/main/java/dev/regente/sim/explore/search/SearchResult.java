@@ -7,11 +7,11 @@ import java.util.List;
  *
  * @param generated the number of initial states and computed successors
  * @param distinct the number of different states among them
- * @param depth the number of states on the longest of the shortest paths, with the initial state
+ * @param depth the number of levels that the search reached, counting the initial states as the first level
  * @param stopped why the search stopped early; empty if it visited all states
  * @param left the number of states that were found but not visited
  * @param nanos the duration
- * @param findings one for each violated property, the shortest first
+ * @param findings one counterexample for each violated property, shortest first
  */
 public record SearchResult<S>(
         long generated, long distinct, int depth, String stopped, long left, long nanos, List<Finding<S>> findings) {
@@ -20,13 +20,13 @@ public record SearchResult<S>(
         findings = List.copyOf(findings);
     }
 
-    /** Whether all states within the bounds of the model were visited. */
-    public boolean complete() {
+    /** Returns true if the search visited all states within the bounds of the model. */
+    public boolean isComplete() {
         return stopped.isEmpty();
     }
 
-    /** The number of computed successors per second. */
-    public double perSecond() {
+    /** Returns the number of states generated per second. */
+    public double statesPerSecond() {
         return nanos == 0 ? 0 : generated * 1e9 / nanos;
     }
 }

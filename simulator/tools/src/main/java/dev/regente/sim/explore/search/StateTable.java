@@ -1,20 +1,24 @@
 package dev.regente.sim.explore.search;
 
-/** The hashes of the visited states and of their predecessors: an open-addressing hash table without removal. */
+/**
+ * Stores the hash of each visited state together with the hash of its predecessor. It is an open-addressing hash table
+ * from which entries are never removed.
+ */
 final class StateTable {
     private static final int MAX_SLOTS = 1 << 30;
 
-    private long[] hashes = new long[1 << 12]; // 0 in a free slot
+    // The value 0 marks a free slot.
+    private long[] hashes = new long[1 << 12];
     private long[] parents = new long[1 << 12];
     private int size;
 
     /** Adds a state; returns false if it is already present. */
     boolean add(long hash, long parent) {
-        int slot = slot(hash);
+        int slot = findSlot(hash);
         if (hashes[slot] != 0) {
             return false;
         }
-        hashes[slot] = nonZero(hash);
+        hashes[slot] = toNonZeroHash(hash);
         parents[slot] = parent;
         if (++size > hashes.length / 8 * 5 && hashes.length < MAX_SLOTS) {
             grow();
@@ -22,19 +26,19 @@ final class StateTable {
         return true;
     }
 
-    /** Returns the predecessor of a state; for an initial state, the state itself. */
-    long parent(long hash) {
-        return parents[slot(hash)];
+    /** Returns the hash of a state's predecessor. An initial state is its own predecessor. */
+    long findParent(long hash) {
+        return parents[findSlot(hash)];
     }
 
-    private static long nonZero(long hash) {
+    private static long toNonZeroHash(long hash) {
         return hash == 0 ? 1 : hash;
     }
 
-    private int slot(long hash) {
+    private int findSlot(long hash) {
         int mask = hashes.length - 1;
         int slot = (int) (hash ^ (hash >>> 32)) & mask;
-        while (hashes[slot] != 0 && hashes[slot] != nonZero(hash)) {
+        while (hashes[slot] != 0 && hashes[slot] != toNonZeroHash(hash)) {
             slot = (slot + 1) & mask;
         }
         return slot;
@@ -56,7 +60,7 @@ final class StateTable {
         return size > hashes.length / 2 ? 3 * bytes() : bytes();
     }
 
-    /** Whether the table has its maximum size and more than half of its slots are used. */
+    /** Returns true if the table has its maximum size and more than half of its slots are used. */
     boolean isFull() {
         return hashes.length == MAX_SLOTS && size > MAX_SLOTS / 2;
     }
@@ -68,7 +72,7 @@ final class StateTable {
         parents = new long[2 * oldHashes.length];
         for (int i = 0; i < oldHashes.length; i++) {
             if (oldHashes[i] != 0) {
-                int slot = slot(oldHashes[i]);
+                int slot = findSlot(oldHashes[i]);
                 hashes[slot] = oldHashes[i];
                 parents[slot] = oldParents[i];
             }

@@ -4,19 +4,22 @@ import java.util.Locale;
 
 /** The order in which states are visited. */
 public enum Strategy {
-    /** Breadth first: all states, the shortest counterexample. */
+    /** Breadth-first search, which visits all states and finds a shortest counterexample. */
     BFS,
-    /** Random walks by fixed priorities with a few changes (Burckhardt et al., 2010). */
+    /**
+     * Random walks by probabilistic concurrency testing, which uses random priorities that change only a few times
+     * (Burckhardt et al., 2010).
+     */
     PCT,
     /** Random walks by partial-order sampling (Yuan et al., 2018). */
     POS,
     /** Random walks that each leave out some kinds of actions and prefer others (Groce et al., 2012). */
     SWARM,
-    /** The strategies of random walks in turn. */
+    /** Random walks that use PCT, POS and SWARM in rotation. */
     PORTFOLIO;
 
-    /** The name on the command line. */
-    public String word() {
+    /** Returns the name of this strategy on the command line. */
+    public String optionValue() {
         return name().toLowerCase(Locale.ROOT);
     }
 

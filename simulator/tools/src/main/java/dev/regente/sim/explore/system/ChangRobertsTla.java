@@ -6,8 +6,8 @@ import dev.regente.sim.explore.Explorable;
 import dev.regente.sim.explore.search.Model;
 
 /**
- * The Chang-Roberts ring election as its TLA+ specification defines it. Its state counts are known, so it serves as a
- * reference for the explorer.
+ * The Chang-Roberts ring election as its TLA+ specification defines it. The number of states of that specification is
+ * known, so it can be used to verify the model checker.
  */
 public class ChangRobertsTla implements Explorable {
     @Override
@@ -17,7 +17,7 @@ public class ChangRobertsTla implements Explorable {
 
     @Override
     public String description() {
-        return "the ring of Chang and Roberts as the TLA+ examples have it, packed; all sets of starters";
+        return "the Chang-Roberts ring election as specified in the TLA+ examples; any set of nodes may start";
     }
 
     @Override
@@ -30,19 +30,19 @@ public class ChangRobertsTla implements Explorable {
         for (Bound bound : bounds.numbers().keySet()) {
             if (bound != Bound.NODES) {
                 throw new IllegalArgumentException(
-                        name() + " does not support the bound " + bound.word() + ": it has no faults");
+                        name() + " does not support the bound " + bound.optionName() + ": it has no faults");
             }
         }
-        return ring(bounds.get(Bound.NODES));
+        return createRing(bounds.get(Bound.NODES));
     }
 
-    /** Returns the state space of a ring of this size. */
-    Model<Long> ring(int nodes) {
+    /** Creates the model of a ring with the given number of nodes. */
+    Model<Long> createRing(int nodes) {
         return PackedRing.inOrder(nodes);
     }
 
-    /** The same specification on rings with the ids in every order. */
-    public static final class Rings extends ChangRobertsTla {
+    /** A variant that explores every order of the ids around the ring, instead of only the ascending order. */
+    public static final class AllIdOrders extends ChangRobertsTla {
         @Override
         public String name() {
             return "chang-roberts-rings";
@@ -59,7 +59,7 @@ public class ChangRobertsTla implements Explorable {
         }
 
         @Override
-        Model<Long> ring(int nodes) {
+        Model<Long> createRing(int nodes) {
             return PackedRing.inEveryOrder(nodes);
         }
     }

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 /**
  * Describes which expectations of a scenario an exploration checks, and which parts of the scenario it ignores.
  *
- * @param checked the expectations that it checks
- * @param unchecked the other expectations, each with its key
+ * @param checked the expectations that the exploration checks
+ * @param unchecked the other expectations, each prefixed with its scenario key, such as {@code expect.always}
  * @param unused the keys that the scenario sets and the search does not use
  */
 public record Coverage(Expect.Goals checked, List<String> unchecked, List<String> unused) {
@@ -36,7 +36,10 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
             "workload",
             "sweep");
 
-    /** Returns what a search within these bounds covers, if it checks only the wanted expectations. */
+    /**
+     * Determines what an exploration within the given bounds covers. Only expectations that satisfy {@code wanted} are
+     * checked.
+     */
     static Coverage of(Scenario scenario, Bounds bounds, Predicate<Proposition> wanted) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean resized = bounds.get(Bound.NODES) > 0;
@@ -53,7 +56,7 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
                         .allMatch(bound -> bounds.get(bound) == 0);
         Expect.Goals all = scenario.expect().at(cluster.safety());
         // If --nodes resizes the cluster, expectations that name a node no longer apply.
-        Expect.Goals checked = ExpectationChecks.checkable(
+        Expect.Goals checked = ExpectationChecks.selectCheckable(
                 all, wanted.and(what -> !resized || what.named().isEmpty()), faultFree);
         List<String> unchecked = new ArrayList<>();
         all.always().stream()
@@ -71,7 +74,8 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
         List<String> unused = new ArrayList<>(UNUSED);
         unused.addAll(cluster.shuffled() ? List.of() : List.of("seed"));
         unused.addAll(resized ? List.of("cluster.ids", "cluster.down", "cluster.starters") : List.of());
-        unused.addAll(resized || ScenarioModels.confirms(scenario) ? List.of("cluster.initial-leader") : List.of());
+        unused.addAll(
+                resized || ScenarioModels.confirmsLeaders(scenario) ? List.of("cluster.initial-leader") : List.of());
         return new Coverage(checked, List.copyOf(unchecked), ScenarioFormat.given(scenario, unused));
     }
 }

@@ -23,11 +23,13 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The explorer's version of {@link dev.regente.sim.election.ElectionChecks}, with the same property names. It
- * remembers, as part of the explored state, which process held each term and which nodes currently claim to lead.
+ * Checks the safety properties of an election during an exploration. It is the model checker's counterpart of {@link
+ * dev.regente.sim.election.ElectionChecks} and uses the same property names. As part of the explored state, it
+ * remembers which process held each term and which nodes currently claim to be the leader.
  *
- * <p>{@code one-leader-at-a-time} is checked by {@code isLeader()} at level leased, by the notices at level classic,
- * and not at level tokens, which does not promise it.
+ * <p>How {@code one-leader-at-a-time} is checked depends on the safety level. At {@code leased}, it is checked by
+ * calling {@code isLeader()} on each node. At {@code classic}, it is checked with the notices that the nodes publish.
+ * At {@code tokens}, it is not checked, because that level does not guarantee it.
  *
  * @param expected the properties to report first, if one step violates several
  */
@@ -38,24 +40,29 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         NOT_PROMISED,
         /** {@code isLeader()} is never true on two nodes. */
         LEASED,
-        /** Two nodes never claim to lead. */
+        /** No two nodes declare themselves leader at the same time. */
         SELF_DECLARED
     }
 
-    /** The process that held a token. */
+    /** The process that held a fencing token, identified by its node and by how often that node had been started. */
     private record Holder(NodeId node, int life) {}
 
-    /** The holders by token, and the nodes that claim to lead now, with their tokens. */
+    /**
+     * The history that the checks need.
+     *
+     * @param held the process that held each fencing token so far
+     * @param open the nodes that currently claim to be the leader, each with its token
+     */
     private record Memory(Map<Long, Holder> held, Map<NodeId, Long> open) {}
 
-    /** The properties that are checked at every level. */
-    static final Set<String> ALWAYS =
+    /** The properties that are checked at every safety level. */
+    static final Set<String> CHECKED_AT_EVERY_LEVEL =
             Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices", "acks-only-grow");
 
-    /** Whether these checks find every violation of a proposition. */
-    boolean covers(Proposition what) {
+    /** Returns true if these checks find every violation of the proposition. */
+    boolean isChecked(Proposition what) {
         return what.isCheck()
-                && (ALWAYS.contains(what.name())
+                && (CHECKED_AT_EVERY_LEVEL.contains(what.name())
                         || (what.name().equals("one-leader-at-a-time") && exclusivity != Exclusivity.NOT_PROMISED));
     }
 
@@ -76,7 +83,10 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         return step.kind() == Step.Kind.CRASH || step.kind() == Step.Kind.WIPE || step.kind() == Step.Kind.RETURN;
     }
 
-    /** Checks that a voter never acknowledges a lower term than before; earlier acknowledgements are on its disk. */
+    /**
+     * Checks that a voter never acknowledges a lower term than before. Its earlier acknowledgements are read from its
+     * durable records.
+     */
     @Override
     public BrokenProperty check(Step step) {
         for (Step.Sent sent : step.sent()) {
@@ -127,7 +137,8 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
             broken.accept(new BrokenProperty("one-leader-at-a-time", now.open().keySet() + " lead"));
         }
         if (token == 0) {
-            return; // an algorithm without terms
+            // Token 0 means that the algorithm has no terms, so there is nothing more to check.
+            return;
         }
         now.held().forEach((other, theirs) -> {
             if (other == token && !theirs.equals(holder)) {
@@ -141,7 +152,10 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
         now.held().put(token, holder);
     }
 
-    /** Whether {@code isLeader()} is true on this node. */
+    /**
+     * Returns whether the node holds a valid lease, that is, whether {@code isLeader()} is true at the level {@code
+     * leased}.
+     */
     @Override
     public Object fact(NodeState node, Kernel<?> kernel) {
         return exclusivity == Exclusivity.LEASED && ElectionChecks.isLeader(kernel, node.clock());

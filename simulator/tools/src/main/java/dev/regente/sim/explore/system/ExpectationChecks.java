@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 
 /**
  * Adds a scenario's expectations to the checks of an election. As in a simulated run, they are evaluated on the notices
- * that nodes have published. That information becomes part of the explored state only if an expectation needs it.
+ * that nodes have published. These notices become part of the explored state only if an expectation needs them.
  */
 final class ExpectationChecks implements StateChecks {
 
@@ -43,7 +43,13 @@ final class ExpectationChecks implements StateChecks {
     private static final Set<String> STEP_PROPOSITIONS = Set.of("elected", "revoked", "sent", "leader-changes");
     private static final long NO_END = Long.MAX_VALUE;
 
-    /** What a running process has published; its leader is 0 for none, and its token is -1 unless it is elected. */
+    /**
+     * The state of a running node, as far as its published notices show it.
+     *
+     * @param leader the number of the node that it considers the leader, or 0 if it knows none
+     * @param token its fencing token, or -1 if it is not the leader
+     * @param untilNanos when its lease expires, on its own clock
+     */
     private record View(int leader, long token, long untilNanos) {}
 
     /**
@@ -69,8 +75,9 @@ final class ExpectationChecks implements StateChecks {
             ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
         this.election = election;
         this.goals = goals;
-        this.always =
-                goals.always().stream().filter(what -> !election.covers(what)).toList();
+        this.always = goals.always().stream()
+                .filter(what -> !election.isChecked(what))
+                .toList();
         this.nodes = nodes;
         this.types = types;
         this.countedElections = always.stream()
@@ -81,9 +88,10 @@ final class ExpectationChecks implements StateChecks {
     }
 
     /**
-     * Returns the checks of an election with these goals, which {@link #checkable} has chosen.
+     * Combines the election's safety checks with a scenario's expectations, which must have been selected by {@link
+     * #selectCheckable}.
      *
-     * @param types returns the type of a message
+     * @param types a function that returns the type name of a message
      */
     static StateChecks of(
             ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
@@ -92,16 +100,17 @@ final class ExpectationChecks implements StateChecks {
     }
 
     /**
-     * Returns those of the wanted goals that can be checked without a notion of time.
+     * Selects the expectations that satisfy {@code wanted} and can be checked without a notion of time.
      *
-     * @param faultFree whether no faults happen, so that a run must reach the goals of {@code eventually} before it
-     *     ends
+     * @param faultFree true if no faults can happen. Only then must a run reach the goals of {@code eventually} before
+     *     it ends
      */
-    static Expect.Goals checkable(Expect.Goals all, Predicate<Proposition> wanted, boolean faultFree) {
+    static Expect.Goals selectCheckable(Expect.Goals all, Predicate<Proposition> wanted, boolean faultFree) {
         List<Proposition> always = all.always().stream()
                 .filter(wanted)
                 .filter(what -> STATE_PROPOSITIONS.contains(what.name())
-                        || (what.negated() ? STEP_PROPOSITIONS : ElectionStateChecks.ALWAYS).contains(what.name()))
+                        || (what.negated() ? STEP_PROPOSITIONS : ElectionStateChecks.CHECKED_AT_EVERY_LEVEL)
+                                .contains(what.name()))
                 .toList();
         List<Expect.Eventually> eventually = all.eventually().stream()
                 .filter(goal -> faultFree
@@ -123,7 +132,7 @@ final class ExpectationChecks implements StateChecks {
         return election.concerns(step)
                 || step.kind() == Step.Kind.RESTART
                 || !step.notices().isEmpty()
-                || always.stream().anyMatch(what -> happens(what, step, 0));
+                || always.stream().anyMatch(what -> happensInStep(what, step, 0));
     }
 
     @Override
@@ -140,21 +149,24 @@ final class ExpectationChecks implements StateChecks {
             case RESTART -> views.put(step.node(), new View(0, -1, NO_END));
             default -> {}
         }
-        step.notices().forEach(notice -> views.computeIfPresent(step.node(), (node, view) -> after(view, notice)));
+        step.notices()
+                .forEach(notice -> views.computeIfPresent(step.node(), (node, view) -> applyNotice(view, notice)));
         long elected = step.notices().stream()
                 .filter(ElectionNotice.Elected.class::isInstance)
                 .count();
         int elections = (int) Math.min(countedElections, before.elections() + elected);
         List<String> failed = new ArrayList<>(before.failed());
-        always.stream().filter(what -> happens(what, step, elections)).forEach(what -> failed.add(what.toString()));
+        always.stream()
+                .filter(what -> happensInStep(what, step, elections))
+                .forEach(what -> failed.add(what.toString()));
         List<String> waiting = before.waiting().stream()
-                .filter(goal -> !holds(
+                .filter(goal -> !evaluate(
                         Proposition.parse(goal), views, node -> views.get(node).token() >= 0))
                 .toList();
         return new Memory(election.after(before.election(), step, broken), views, elections, failed, waiting);
     }
 
-    private static View after(View view, Notice notice) {
+    private static View applyNotice(View view, Notice notice) {
         if (notice instanceof ElectionNotice.Elected elected) {
             return new View(view.leader(), Math.max(0, elected.token()), view.untilNanos());
         } else if (notice instanceof ElectionNotice.Revoked) {
@@ -168,10 +180,10 @@ final class ExpectationChecks implements StateChecks {
     }
 
     /** Returns whether the event that a proposition describes happens in this step. */
-    private boolean happens(Proposition what, Step step, int elections) {
+    private boolean happensInStep(Proposition what, Step step, int elections) {
         return switch (what.name()) {
-            case "elected" -> publishes(step, ElectionNotice.Elected.class, what.node(0));
-            case "revoked" -> publishes(step, ElectionNotice.Revoked.class, what.node(0));
+            case "elected" -> isPublished(step, ElectionNotice.Elected.class, what.node(0));
+            case "revoked" -> isPublished(step, ElectionNotice.Revoked.class, what.node(0));
             case "leader-changes" -> elections >= what.count(0);
             case "sent" ->
                 step.sent().stream()
@@ -180,7 +192,7 @@ final class ExpectationChecks implements StateChecks {
         };
     }
 
-    private static boolean publishes(Step step, Class<?> notice, NodeId node) {
+    private static boolean isPublished(Step step, Class<?> notice, NodeId node) {
         return (node == null || node.equals(step.node()))
                 && step.notices().stream().anyMatch(notice::isInstance);
     }
@@ -201,7 +213,7 @@ final class ExpectationChecks implements StateChecks {
                         < now.views().get(node).untilNanos();
         for (Proposition what : always) {
             if (STATE_PROPOSITIONS.contains(what.name())
-                    ? !holds(what, now.views(), leads)
+                    ? !evaluate(what, now.views(), leads)
                     : now.failed().contains(what.toString())) {
                 broken.add(new BrokenProperty(what.toString(), "must always hold"));
             }
@@ -210,7 +222,7 @@ final class ExpectationChecks implements StateChecks {
     }
 
     @Override
-    public List<BrokenProperty> judgeEnd(Object memory) {
+    public List<BrokenProperty> checkFinalState(Object memory) {
         return ((Memory) memory)
                 .waiting().stream()
                         .map(goal -> new BrokenProperty(
@@ -218,7 +230,7 @@ final class ExpectationChecks implements StateChecks {
                         .toList();
     }
 
-    private static boolean holds(Proposition what, Map<NodeId, View> views, Predicate<NodeId> leads) {
+    private static boolean evaluate(Proposition what, Map<NodeId, View> views, Predicate<NodeId> leads) {
         List<NodeId> leaders = views.keySet().stream().filter(leads).toList();
         List<Integer> followed =
                 views.values().stream().map(View::leader).distinct().toList();
@@ -226,10 +238,11 @@ final class ExpectationChecks implements StateChecks {
         return what.negated()
                 != switch (what.name()) {
                     case "leads" -> leaders.contains(what.node(0));
-                    case "follows" -> follows(views, what.node(0), what.count(1));
+                    case "follows" -> isFollowing(views, what.node(0), what.count(1));
                     case "disagree" ->
-                        follows(views, what.node(0), what.count(1)) && follows(views, what.node(2), what.count(3));
-                    case "leaderless" -> follows(views, what.node(0), 0);
+                        isFollowing(views, what.node(0), what.count(1))
+                                && isFollowing(views, what.node(2), what.count(3));
+                    case "leaderless" -> isFollowing(views, what.node(0), 0);
                     case "up" -> views.containsKey(what.node(0));
                     case "agreed-leader" ->
                         leaders.stream()
@@ -251,7 +264,7 @@ final class ExpectationChecks implements StateChecks {
                 };
     }
 
-    private static boolean follows(Map<NodeId, View> views, NodeId node, int leader) {
+    private static boolean isFollowing(Map<NodeId, View> views, NodeId node, int leader) {
         return views.containsKey(node) && views.get(node).leader() == leader;
     }
 }

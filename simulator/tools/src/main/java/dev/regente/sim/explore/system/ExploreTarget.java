@@ -22,18 +22,22 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The system to explore: one with a name, a scenario, or a moment of a recorded run.
+ * The subject of an exploration, with its model and bounds. It is an {@link Explorable} system, a scenario, or the
+ * state of a recorded run at a given time.
  *
- * @param name the name as given
- * @param scenario the lines of a scenario that came from a file; else empty
- * @param ownKernel whether the kernel is a class of the user's own
- * @param bounds the given bounds, completed by those of the system
- * @param coverage what the model checks and uses of the scenario
+ * @param name the name as the user gave it
+ * @param scenario the lines of the scenario if it came from a file, otherwise empty
+ * @param ownKernel true if the kernel is a user-written class
+ * @param bounds the bounds that the user gave, completed with the system's defaults
+ * @param coverage which expectations of the scenario the model checks, and which settings it ignores
  */
 public record ExploreTarget(
         String name, List<String> scenario, boolean ownKernel, Bounds bounds, Model<?> model, Coverage coverage) {
 
-    /** Finds an explorable system, {@code RUN-FILE@TIME}, a scenario file or a bundled scenario. */
+    /**
+     * Resolves a name to a target. The name is tried as an explorable system, as {@code RUN-FILE@TIME}, as a scenario
+     * file and as a bundled scenario, in this order.
+     */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
         return find(name, bounds, what -> true, UnaryOperator.identity());
     }
@@ -49,10 +53,10 @@ public record ExploreTarget(
         int at = name.lastIndexOf('@');
         if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
             RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
-            Bounds all = bounds.or(ScenarioModels.standard(file.scenario()));
+            Bounds all = bounds.or(ScenarioModels.defaultBounds(file.scenario()));
             long nanos = Units.nanos(name.substring(at + 1));
             Coverage coverage = Coverage.of(file.scenario(), all, wanted);
-            KernelModel model = ScenarioModels.from(file, nanos, all, coverage.checked());
+            KernelModel model = ScenarioModels.createModelFromRun(file, nanos, all, coverage.checked());
             return new ExploreTarget(
                     name,
                     List.of(),
@@ -69,33 +73,34 @@ public record ExploreTarget(
             throw new ScenarioException(e.getMessage() + "; explore also accepts these systems: " + names);
         }
         boolean file = Files.isRegularFile(Path.of(name));
-        return open(source, file ? source.text().lines().toList() : List.of(), bounds, wanted, asExplored);
+        return createForScenario(source, file ? source.text().lines().toList() : List.of(), bounds, wanted, asExplored);
     }
 
-    /** Returns the system of a counterexample file. */
+    /** Returns the target on which a saved counterexample was found. */
     public static ExploreTarget of(ExploreFile file) throws IOException {
-        // another expectation could end the replay before its last step
+        // Check only the recorded property, because the violation of another expectation could end the replay before
+        // its last step.
         Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
         if (file.scenario().isEmpty()) {
-            return find(file.system(), file.bounds(), wanted, file::asExplored);
+            return find(file.system(), file.bounds(), wanted, file::applyFormatDefaults);
         }
         String text = String.join("\n", file.scenario()) + "\n";
-        return open(
+        return createForScenario(
                 new ScenarioSource("the scenario in the file", text),
                 file.scenario(),
                 file.bounds(),
                 wanted,
-                file::asExplored);
+                file::applyFormatDefaults);
     }
 
-    private static ExploreTarget open(
+    private static ExploreTarget createForScenario(
             ScenarioSource source,
             List<String> lines,
             Bounds bounds,
             Predicate<Proposition> wanted,
             UnaryOperator<Scenario> asExplored) {
         Scenario scenario = asExplored.apply(source.scenario());
-        Bounds all = bounds.or(ScenarioModels.standard(scenario));
+        Bounds all = bounds.or(ScenarioModels.defaultBounds(scenario));
         Coverage coverage = Coverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
         return new ExploreTarget(
@@ -103,7 +108,7 @@ public record ExploreTarget(
                 hasFiles ? ScenarioYaml.write(scenario).lines().toList() : lines,
                 Algorithms.namesKernelClass(scenario.cluster()),
                 all,
-                ScenarioModels.open(scenario, all, coverage.checked()),
+                ScenarioModels.createModel(scenario, all, coverage.checked()),
                 coverage);
     }
 }

@@ -9,15 +9,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The ring election of Chang and Roberts as in its well-known TLA+ specification (S. Merz, in the TLA+ examples): each
- * node sends to the next one; the messages to a node are a set, and any of them may be received next; any set of nodes
- * may start the election; the starter with the lowest id wins.
+ * A hand-written model of the Chang-Roberts ring election, with the whole state packed into one {@code long}. It
+ * follows the TLA+ specification by S. Merz in the TLA+ examples. Each node sends to the next node in the ring. The
+ * messages to a node form a set, and any of them may be received next. Any set of nodes may start the election, and
+ * among them the node with the lowest id wins.
  *
- * <p>A state is one long. An id waits at one node at most, so eight bits are enough for each node: four for the node at
- * which its id waits (0 for none, else the node's index + 1), one for "has begun", one for "is a starter", two for its
- * role. With up to six nodes, the bits above hold the order of the ids around the ring.
+ * <p>A message is a node's id, and each id is in at most one node's inbox, so eight bits per node are enough. Four bits
+ * hold the position of the node's id (0 if it is not in flight, otherwise the receiver's index + 1). One bit says
+ * whether the node has taken its first step, one whether it starts the election, and two hold its role. With up to six
+ * nodes, the remaining high bits select the order of the ids around the ring.
  */
-@SuppressWarnings("OperatorPrecedence") // shifts bind more tightly than masks, in the whole class
+// This class relies throughout on shifts binding more tightly than masks.
+@SuppressWarnings("OperatorPrecedence")
 public final class PackedRing implements Model<Long> {
     private static final int MAX_NODES = 8;
     private static final int MAX_NODES_IN_EVERY_ORDER = 6;
@@ -27,7 +30,7 @@ public final class PackedRing implements Model<Long> {
     private static final long WON = 2;
 
     private final int nodes;
-    /** The ids by node, for each order of the ids around the ring. */
+    /** The explored orders of the ids around the ring. Each inner list holds the id of each node. */
     private final List<List<Integer>> orders;
 
     private PackedRing(int nodes, List<List<Integer>> orders) {
@@ -35,15 +38,15 @@ public final class PackedRing implements Model<Long> {
         this.orders = orders;
     }
 
-    /** Creates one ring, with the ids 1 to n in the direction of the messages. */
+    /** Creates the model of one ring, in which the ids 1 to n ascend in the direction in which messages travel. */
     public static PackedRing inOrder(int nodes) {
-        check("chang-roberts-tla", nodes, MAX_NODES);
+        checkNodeCount("chang-roberts-tla", nodes, MAX_NODES);
         return new PackedRing(nodes, List.of(IntStream.range(0, nodes).boxed().toList()));
     }
 
-    /** Creates the rings with the ids in every order. */
+    /** Creates a model that covers every order of the ids around the ring. */
     public static PackedRing inEveryOrder(int nodes) {
-        check("chang-roberts-rings", nodes, MAX_NODES_IN_EVERY_ORDER);
+        checkNodeCount("chang-roberts-rings", nodes, MAX_NODES_IN_EVERY_ORDER);
         List<List<Integer>> orders = List.of(List.of());
         for (int id = 0; id < nodes; id++) {
             List<List<Integer>> longer = new ArrayList<>();
@@ -59,13 +62,16 @@ public final class PackedRing implements Model<Long> {
         return new PackedRing(nodes, orders);
     }
 
-    private static void check(String name, int nodes, int most) {
+    private static void checkNodeCount(String name, int nodes, int most) {
         if (nodes < 2 || nodes > most) {
             throw new IllegalArgumentException(name + " takes 2 to " + most + " nodes, not " + nodes);
         }
     }
 
-    /** A node begins, or receives an id. Both are counted from 0. */
+    /**
+     * An action in which a node receives an id or, if {@code id} is -1, takes its first step. Nodes and ids are
+     * zero-based.
+     */
     public record Move(int node, int id) implements Action {
         private static final int NONE = -1;
 
@@ -87,7 +93,7 @@ public final class PackedRing implements Model<Long> {
 
     // ------------------------------------------------------------------ bits
 
-    private static long place(long state, int id) {
+    private static long readIdPosition(long state, int id) {
         return state >>> 8 * id & 15;
     }
 
@@ -103,7 +109,7 @@ public final class PackedRing implements Model<Long> {
         return (state >>> 8 * node + 5 & 1) != 0;
     }
 
-    private static long role(long state, int node) {
+    private static long readRole(long state, int node) {
         return state >>> 8 * node + 6 & 3;
     }
 
@@ -111,11 +117,11 @@ public final class PackedRing implements Model<Long> {
         return state & ~(3L << 8 * node + 6) | role << 8 * node + 6;
     }
 
-    private long nextPlace(int node) {
+    private long nextPosition(int node) {
         return (node + 1) % nodes + 1L;
     }
 
-    private boolean isBetter(long state, int node, int than) {
+    private boolean hasLowerId(long state, int node, int than) {
         List<Integer> ids = orders.get((int) (orders.size() == 1 ? 0 : state >>> ORDER_SHIFT));
         return ids.get(node) < ids.get(than);
     }
@@ -147,7 +153,7 @@ public final class PackedRing implements Model<Long> {
                 actions.add(new Move(node, Move.NONE));
             } else {
                 for (int id = 0; id < nodes; id++) {
-                    if (place(state, id) == node + 1) {
+                    if (readIdPosition(state, id) == node + 1) {
                         actions.add(new Move(node, id));
                     }
                 }
@@ -163,28 +169,28 @@ public final class PackedRing implements Model<Long> {
         long after;
         if (id == Move.NONE) {
             long begun = state | 1L << 8 * node + 4;
-            after = isStarter(state, node) ? withIdAt(begun, node, nextPlace(node)) : begun;
+            after = isStarter(state, node) ? withIdAt(begun, node, nextPosition(node)) : begun;
         } else {
-            after = received(state, node, id);
+            after = receiveId(state, node, id);
         }
         return List.of(new Outcome<>(after, "", null));
     }
 
-    private long received(long state, int node, int id) {
-        if (role(state, node) == LOST) {
-            return withIdAt(state, id, nextPlace(node));
+    private long receiveId(long state, int node, int id) {
+        if (readRole(state, node) == LOST) {
+            return withIdAt(state, id, nextPosition(node));
         }
-        if (isBetter(state, id, node)) {
-            return withRole(withIdAt(state, id, nextPlace(node)), node, LOST);
+        if (hasLowerId(state, id, node)) {
+            return withRole(withIdAt(state, id, nextPosition(node)), node, LOST);
         }
         long swallowed = withIdAt(state, id, 0);
         return id == node ? withRole(swallowed, node, WON) : swallowed;
     }
 
-    /** Returns the winner, from 1; 0 if there is none. */
-    public int winner(long state) {
+    /** Returns the one-based number of the node that has won, or 0 if no node has won. */
+    public int findWinner(long state) {
         for (int node = 0; node < nodes; node++) {
-            if (role(state, node) == WON) {
+            if (readRole(state, node) == WON) {
                 return node + 1;
             }
         }
@@ -194,14 +200,15 @@ public final class PackedRing implements Model<Long> {
     /** Checks that the winner is the starter with the lowest id, and that all others have lost. */
     @Override
     public List<BrokenProperty> check(Long state) {
-        int winner = winner(state) - 1;
+        int winner = findWinner(state) - 1;
         for (int other = 0; other < nodes && winner >= 0; other++) {
             boolean wrong = other == winner
                     ? !isStarter(state, winner)
-                    : role(state, other) != LOST || (isBetter(state, other, winner) && isStarter(state, other));
+                    : readRole(state, other) != LOST || (hasLowerId(state, other, winner) && isStarter(state, other));
             if (wrong) {
                 return List.of(new BrokenProperty(
-                        "one-leader-at-a-time", name(winner) + " has won, and " + name(other) + " does not fit"));
+                        "one-leader-at-a-time",
+                        formatNode(winner) + " has won, and " + formatNode(other) + " does not fit"));
             }
         }
         return List.of();
@@ -215,7 +222,7 @@ public final class PackedRing implements Model<Long> {
 
     // ------------------------------------------------------------------ descriptions
 
-    private static String name(int node) {
+    private static String formatNode(int node) {
         return "n" + (node + 1);
     }
 
@@ -223,20 +230,20 @@ public final class PackedRing implements Model<Long> {
     public String describe(Long state, Action action) {
         int id = ((Move) action).id();
         String begins = isStarter(state, action.node()) ? " starts, and sends its id" : " begins, and waits";
-        return name(action.node()) + (id == Move.NONE ? begins : " receives the id " + (id + 1));
+        return formatNode(action.node()) + (id == Move.NONE ? begins : " receives the id " + (id + 1));
     }
 
     @Override
-    public List<String> show(Long state) {
+    public List<String> describeState(Long state) {
         List<String> lines = new ArrayList<>();
         for (int node = 0; node < nodes; node++) {
             int here = node + 1;
-            long role = role(state, node);
-            lines.add(name(node) + (isStarter(state, node) ? " starter" : "")
+            long role = readRole(state, node);
+            lines.add(formatNode(node) + (isStarter(state, node) ? " starter" : "")
                     + (hasBegun(state, node) ? "" : " not begun")
                     + (role == WON ? " won" : role == LOST ? " lost" : " candidate") + " waiting="
                     + IntStream.range(0, nodes)
-                            .filter(id -> place(state, id) == here)
+                            .filter(id -> readIdPosition(state, id) == here)
                             .map(id -> id + 1)
                             .boxed()
                             .toList());

@@ -35,25 +35,23 @@ final class RunSnapshotter implements Checker {
         this.memory = checks.begin();
     }
 
-    /**
-     * Replays the run up to this moment and returns a snapshot.
-     */
-    static ClusterSnapshot of(RunFile file, long atNanos, ScenarioCluster cluster) {
+    /** Replays the run up to the virtual time {@code atNanos} and returns a snapshot of the cluster. */
+    static ClusterSnapshot takeSnapshot(RunFile file, long atNanos, ScenarioCluster cluster) {
         RunSnapshotter moment = new RunSnapshotter(cluster.checks());
         Simulation simulation = new ScenarioRun(file.scenario()).prepare(Choices.replay(file.choices()));
         simulation.watch(moment);
         while (simulation.step(atNanos)) {
-            // each call executes one event, until none is left up to this time
+            // Each call of step() executes one event, until no event is left before the requested time.
         }
         for (NodeId node : simulation.nodes()) {
             if (simulation.isUp(node) && !cluster.isSaveTested()) {
                 OwnKernel.requireSaved(
-                        simulation.kernel(node, cluster.part()),
+                        simulation.kernel(node, cluster.kernelName()),
                         cluster.kernel(node, simulation.incarnation(node) > 1),
                         () -> "on " + node + " at this moment");
             }
         }
-        return moment.snapshot(simulation, cluster.part());
+        return moment.createSnapshot(simulation, cluster.kernelName());
     }
 
     @Override
@@ -91,11 +89,12 @@ final class RunSnapshotter implements Checker {
         }
     }
 
-    private ClusterSnapshot snapshot(Simulation simulation, String part) {
+    private ClusterSnapshot createSnapshot(Simulation simulation, String part) {
         List<NodeId> nodes = simulation.nodes();
         List<ClusterSnapshot.Sent> messages = new ArrayList<>();
         Map<NodeId, List<String>> timers = new TreeMap<>();
-        // Events delayed by a pause or a blocked link are also possible from this snapshot on.
+        // Include the events that a paused node or a blocked link is holding back, because they can still happen after
+        // the snapshot.
         List<Waiting> waiting = new ArrayList<>(simulation.stalledList());
         waiting.addAll(simulation.waitingList());
         for (Waiting each : waiting) {
@@ -116,12 +115,12 @@ final class RunSnapshotter implements Checker {
         }
         List<NodeState> states = new ArrayList<>();
         for (NodeId node : nodes) {
-            states.add(state(simulation, part, node, timers.getOrDefault(node, List.of())));
+            states.add(createNodeState(simulation, part, node, timers.getOrDefault(node, List.of())));
         }
         return new ClusterSnapshot(states, messages, memory);
     }
 
-    private NodeState state(Simulation simulation, String part, NodeId node, List<String> timers) {
+    private NodeState createNodeState(Simulation simulation, String part, NodeId node, List<String> timers) {
         int life = simulation.incarnation(node);
         long clock = simulation.localNanos(node, simulation.now());
         Map<String, List<Value>> durable =

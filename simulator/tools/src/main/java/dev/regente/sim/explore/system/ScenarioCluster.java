@@ -26,7 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Adapts a scenario to the explorer: creates its kernels, its property checks and its application requests. */
+/**
+ * Adapts a scenario to the model checker, by creating the scenario's kernels, property checks and application requests.
+ */
 final class ScenarioCluster implements ExploredCluster {
     private final Scenario scenario;
     private final Program program;
@@ -39,12 +41,12 @@ final class ScenarioCluster implements ExploredCluster {
     /**
      * Creates the cluster.
      *
-     * @param terms the highest term that a node may promise
+     * @param terms the highest term in which a node may vote
      * @param goals the expectations to check
      */
     ScenarioCluster(Scenario scenario, int terms, Expect.Goals goals) {
         this.scenario = scenario;
-        this.program = program();
+        this.program = createProgram();
         this.terms = terms;
         NodeId first = nodes().get(0);
         List<Program.Part<?>> parts = program.parts(first);
@@ -52,7 +54,7 @@ final class ScenarioCluster implements ExploredCluster {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
                     + " kernels on each node; explore supports only one kernel per node");
         }
-        OwnKernel.in(scenario).ifPresent(OwnKernel::requireNoStaticState);
+        OwnKernel.findClass(scenario).ifPresent(OwnKernel::requireNoStaticState);
         this.part = parts.get(0).name();
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
@@ -64,19 +66,19 @@ final class ScenarioCluster implements ExploredCluster {
                 ExpectationChecks.of(new ElectionStateChecks(exclusivity, goals.always()), goals, nodes(), this::type);
     }
 
-    private Program program() {
+    private Program createProgram() {
         return SystemUnderTest.named(scenario.system()).open(scenario).program();
     }
 
-    /** The name of the only kernel on each node. */
-    String part() {
+    /** Returns the name of the only kernel on each node. */
+    String kernelName() {
         return part;
     }
 
     /**
      * Returns whether a majority or a lease store confirms each leader. Textbook algorithms elect without confirmation.
      */
-    boolean confirms() {
+    boolean confirmsLeaders() {
         return confirms;
     }
 
@@ -90,10 +92,13 @@ final class ScenarioCluster implements ExploredCluster {
         return scenario.cluster().down();
     }
 
-    /** Creates a kernel. A program's second call for a node returns the kernel of a restarted process. */
+    /**
+     * Creates a kernel. A {@link Program} returns the kernel of a restarted node when it is asked for that node a
+     * second time, so this method asks twice if {@code restarted} is true.
+     */
     @Override
     public Kernel<?> kernel(NodeId node, boolean restarted) {
-        Program fresh = program();
+        Program fresh = createProgram();
         Kernel<?> first = fresh.parts(node).get(0).kernel();
         return restarted ? fresh.parts(node).get(0).kernel() : first;
     }
@@ -148,7 +153,7 @@ final class ScenarioCluster implements ExploredCluster {
     public List<Asking> asks(Object application, int node, NodeState state) {
         List<Asking> all = new ArrayList<>();
         if (confirms && scenario.changesMembers()) {
-            for (List<Configuration.Member> members : nextMembers(state)) {
+            for (List<Configuration.Member> members : findNextMemberships(state)) {
                 all.add(new Asking(new ElectionAsk.ChangeMembers(members), application));
             }
         } else if (confirms) {
@@ -163,10 +168,10 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     /**
-     * Returns the memberships that a leader may be asked to change to. Each has the voters of one membership fault in
-     * the scenario, and all other nodes as observers.
+     * Returns the memberships that a leader may be asked to change to. Each takes its voters from one of the scenario's
+     * membership changes, and has all other nodes as observers.
      */
-    private List<List<Configuration.Member>> nextMembers(NodeState state) {
+    private List<List<Configuration.Member>> findNextMemberships(NodeState state) {
         if (((Value.Rec) state.kernel()).rec("tenure").num("token") == 0) {
             return List.of();
         }
@@ -175,10 +180,10 @@ final class ScenarioCluster implements ExploredCluster {
         Configuration present =
                 TermRecord.fromValue(records.get(records.size() - 1)).configuration();
         if (present == null) {
-            // the first change keeps the voters
+            // No membership is stored yet, so the first change only stores the initial voters.
             Roster first = MemberOperator.settings(scenario, nodes().get(0));
             return List.of(nodes().stream()
-                    .map(id -> member(id, first.contains(id) && first.votes(id), 0))
+                    .map(id -> createMember(id, first.contains(id) && first.votes(id), 0))
                     .toList());
         }
         return scenario.faults().stream()
@@ -186,12 +191,12 @@ final class ScenarioCluster implements ExploredCluster {
                 .map(fault -> ((Fault.Members) fault).voters())
                 .filter(voters -> !present.voters().equals(Set.copyOf(voters)))
                 .map(voters -> present.members().stream()
-                        .map(each -> member(each.id(), voters.contains(each.id()), each.identity()))
+                        .map(each -> createMember(each.id(), voters.contains(each.id()), each.identity()))
                         .toList())
                 .toList();
     }
 
-    private static Configuration.Member member(NodeId id, boolean votes, long identity) {
+    private static Configuration.Member createMember(NodeId id, boolean votes, long identity) {
         return new Configuration.Member(id, votes ? Roster.Role.VOTER : Roster.Role.OBSERVER, 0, "", identity);
     }
 }

@@ -16,36 +16,40 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 
 /**
- * Creates the explorer's state space for a scenario. The nodes, algorithm, safety level and disabled rules come from
- * the scenario. Its faults, network and duration are replaced by the bounds.
+ * Creates the model checker's state space for a scenario. The nodes, algorithm, safety level and disabled rules come
+ * from the scenario. Its faults, network and duration are replaced by the bounds.
  */
 public final class ScenarioModels {
     private ScenarioModels() {}
 
-    /** Returns the default bounds of a scenario: for the kernel of the library, one crash and one restart. */
-    public static Bounds standard(Scenario scenario) {
-        return confirms(scenario) ? Bounds.NONE.with(Bound.CRASHES, 1).with(Network.SET) : Bounds.NONE;
+    /**
+     * Returns the default bounds for a scenario. With the library's own election they allow one crash and one restart,
+     * and with textbook algorithms no faults.
+     */
+    public static Bounds defaultBounds(Scenario scenario) {
+        return confirmsLeaders(scenario) ? Bounds.NONE.with(Bound.CRASHES, 1).with(Network.SET) : Bounds.NONE;
     }
 
-    static boolean confirms(Scenario scenario) {
-        return new ScenarioCluster(scenario, 1, Expect.Goals.NONE).confirms();
+    static boolean confirmsLeaders(Scenario scenario) {
+        return new ScenarioCluster(scenario, 1, Expect.Goals.NONE).confirmsLeaders();
     }
 
-    /** Returns the state space of a scenario within these bounds. */
-    public static KernelModel open(Scenario scenario, Bounds bounds) {
-        return open(
+    /** Creates the state space of a scenario within the given bounds. */
+    public static KernelModel createModel(Scenario scenario, Bounds bounds) {
+        return createModel(
                 scenario, bounds, Coverage.of(scenario, bounds, what -> true).checked());
     }
 
-    static KernelModel open(Scenario scenario, Bounds bounds, Expect.Goals goals) {
+    static KernelModel createModel(Scenario scenario, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.TERMS) < 1) {
             throw new ScenarioException(
                     "terms must be at least 1: the first election is held before the exploration begins");
         }
-        return model(adapted(scenario, bounds).arranged(), bounds, goals, null);
+        return buildModel(applyBounds(scenario, bounds).arranged(), bounds, goals, null);
     }
 
-    private static KernelModel model(Scenario scenario, Bounds bounds, Expect.Goals goals, ClusterSnapshot snapshot) {
+    private static KernelModel buildModel(
+            Scenario scenario, Bounds bounds, Expect.Goals goals, ClusterSnapshot snapshot) {
         if (scenario.cluster().fromZero()) {
             throw new IllegalArgumentException("explore numbers nodes from 1; add 1 to each id of the scenario");
         }
@@ -60,13 +64,14 @@ public final class ScenarioModels {
                 snapshot);
     }
 
-    private static Scenario adapted(Scenario scenario, Bounds bounds) {
+    private static Scenario applyBounds(Scenario scenario, Bounds bounds) {
         Scenario.Cluster cluster = scenario.cluster();
         Scenario adapted = scenario;
         if (bounds.get(Bound.NODES) > 0) {
             cluster = cluster.withNodes(bounds.get(Bound.NODES));
             List<NodeId> ids = cluster.ids();
-            // faults and expectations may name nodes that do not exist here
+            // Drop the expectations, and the faults of removed nodes, because they may name nodes that the resized
+            // cluster does not have.
             adapted = scenario.with(Expect.NOTHING)
                     .withFaults(scenario.faults().stream()
                             .filter(fault -> ids.containsAll(fault.named()))
@@ -75,25 +80,28 @@ public final class ScenarioModels {
         return adapted.with(bounds.without().isEmpty() ? cluster : cluster.without(bounds.without()));
     }
 
-    /** Returns the states reachable from one moment of a recorded run, within these bounds. */
-    static KernelModel from(RunFile file, long atNanos, Bounds bounds, Expect.Goals goals) {
+    /**
+     * Creates the state space that is reachable from the state of a recorded run at the time {@code atNanos}, within
+     * the given bounds.
+     */
+    static KernelModel createModelFromRun(RunFile file, long atNanos, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.NODES) > 0 || !bounds.without().isEmpty()) {
             throw new ScenarioException("--nodes and --without cannot be used with a recorded run, which fixes both");
         }
         ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1, goals);
-        ClusterSnapshot moment = RunSnapshotter.of(file, atNanos, cluster);
-        int reached = highestTerm(moment);
+        ClusterSnapshot moment = RunSnapshotter.takeSnapshot(file, atNanos, cluster);
+        int reached = findHighestTerm(moment);
         if (!bounds.numbers().containsKey(Bound.TERMS)) {
-            return model(file.scenario(), bounds.with(Bound.TERMS, reached + 1), goals, moment);
+            return buildModel(file.scenario(), bounds.with(Bound.TERMS, reached + 1), goals, moment);
         }
         if (bounds.get(Bound.TERMS) < reached) {
-            // no step would be within the bounds, and all properties would seem to hold
+            // Otherwise no step would be within the bounds, and all properties would appear to hold.
             throw new ScenarioException("terms must be at least " + reached + " here: the run has reached that term");
         }
-        return model(file.scenario(), bounds, goals, moment);
+        return buildModel(file.scenario(), bounds, goals, moment);
     }
 
-    private static int highestTerm(ClusterSnapshot moment) {
+    private static int findHighestTerm(ClusterSnapshot moment) {
         long highest = 0;
         for (NodeState each : moment.nodes()) {
             for (Value record : each.durable(TermRecord.STORE)) {
