@@ -83,9 +83,9 @@ final class CompareCommand extends SimSubcommand {
         warnIfNotRepeatable(first, second);
         warnIfOrderingAddsLatency(first, second);
         if (Fairness.benefitsFromClosedConnections(first) && Fairness.waitsForTimeout(second)) {
-            printWarnings(List.of(Fairness.warning("A", "B")));
+            printWarnings(List.of(Fairness.formatWarning("A", "B")));
         } else if (Fairness.benefitsFromClosedConnections(second) && Fairness.waitsForTimeout(first)) {
-            printWarnings(List.of(Fairness.warning("B", "A")));
+            printWarnings(List.of(Fairness.formatWarning("B", "A")));
         }
         PairedComparison comparison;
         try (ProgressLine line = new ProgressLine(err())) {
@@ -117,8 +117,8 @@ final class CompareCommand extends SimSubcommand {
                         + ", of " + (to - from + 1) + " each"
                         + (line.pairs() == 0 ? "" : ": the means are biased, because they leave out the other runs"))
                 .toList());
-        writeIfRequested(csv, comparison.toSummaryTable()::csv, out);
-        writeIfRequested(jsonLines, comparison.toRawTable()::jsonLines, out);
+        writeIfRequested(csv, comparison.toSummaryTable()::toCsv, out);
+        writeIfRequested(jsonLines, comparison.toRawTable()::toJsonLines, out);
         return HELD;
     }
 

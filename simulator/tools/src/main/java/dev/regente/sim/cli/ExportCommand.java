@@ -69,7 +69,8 @@ final class ExportCommand extends SimSubcommand {
     @Override
     int run() throws IOException {
         long toNanos = to == null ? Long.MAX_VALUE : Units.nanos(to);
-        String text = new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).of(loadTrace());
+        String text =
+                new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).convert(loadTrace());
         if (out == null) {
             out().print(text);
         } else {

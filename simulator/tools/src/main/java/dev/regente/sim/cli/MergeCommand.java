@@ -105,9 +105,9 @@ final class MergeCommand extends SimSubcommand {
     static void writeResults(Merge merge, Path stem, PrintWriter out) throws IOException {
         Path rows = stem.resolveSibling(stem.getFileName() + ".jsonl");
         Path table = stem.resolveSibling(stem.getFileName() + ".csv");
-        merge.jsonLines(rows);
-        merge.csv(table);
-        merge.summary().forEach(line -> out.println("  " + line));
+        merge.writeJsonLines(rows);
+        merge.writeCsv(table);
+        merge.summarize().forEach(line -> out.println("  " + line));
         out.println(merge.runs() + " runs of " + merge.name() + ": " + rows + " and " + table);
     }
 }

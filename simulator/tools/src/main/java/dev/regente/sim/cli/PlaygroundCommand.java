@@ -46,7 +46,7 @@ final class PlaygroundCommand extends SimSubcommand {
         if (site == null || out != null) {
             Path page = out == null ? DEFAULT_FILE : out;
             ViewFiles.checkWritable("--out", page);
-            Files.writeString(page, PlaygroundPage.offline(""));
+            Files.writeString(page, PlaygroundPage.renderOffline(""));
             out().println("open " + page.toAbsolutePath().toUri());
         }
         return HELD;

@@ -143,7 +143,7 @@ final class ReplayCommand extends SimSubcommand {
         choices.divergence()
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
                 .ifPresent(where -> out.println("replay differs from the recording: it diverged " + where + "; "
-                        + Replay.likelyCause(recorded)));
+                        + Replay.describeLikelyCause(recorded)));
         return run.held() ? HELD : VIOLATED;
     }
 
@@ -154,7 +154,7 @@ final class ReplayCommand extends SimSubcommand {
         String events = "";
         for (String text : branches) {
             Branch branch = Branch.parse(text);
-            outcome = branch.of(scenario, choices, seed == null ? scenario.seed() : seed);
+            outcome = branch.run(scenario, choices, seed == null ? scenario.seed() : seed);
             choices = outcome.choices().recording();
             events += "-" + branch.event();
         }

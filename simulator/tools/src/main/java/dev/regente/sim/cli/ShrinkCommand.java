@@ -93,7 +93,7 @@ final class ShrinkCommand extends SimSubcommand {
                         : "stopped after " + time + " and " + result.tries()
                                 + " runs; to continue, use a longer --time on " + target);
         to.println("What led to it:");
-        CausalHistory.of(result.shrunk(), result.property()).forEach(to::println);
+        CausalHistory.explain(result.shrunk(), result.property()).forEach(to::println);
         Timeline.explainMissingLeader(result.shrunk()).ifPresent(to::println);
         to.println("replay it: " + formatShellCommand(recorded.scenario(), "replay", target));
         return HELD;

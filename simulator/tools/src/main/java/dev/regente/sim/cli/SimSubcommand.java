@@ -255,10 +255,10 @@ abstract class SimSubcommand implements Callable<Integer> {
         Replay.Result replayed = Replay.of(recorded, trace -> {});
         replayed.differences().forEach(difference -> err().println("replay differs from the recording: " + difference));
         NodeLabels labels = NodeLabels.of(recorded.scenario());
-        List<String> broken = Shrinker.broken(replayed.outcome());
+        List<String> broken = Shrinker.findViolatedProperties(replayed.outcome());
         String chosen;
         try {
-            chosen = Shrinker.broken(wanted == null ? null : labels.property(wanted), replayed.outcome());
+            chosen = Shrinker.chooseProperty(wanted == null ? null : labels.property(wanted), replayed.outcome());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(labels.text(e.getMessage()), e);
         }

@@ -91,7 +91,7 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
     }
 
     private void printChoices() {
-        List<String> made = run.isOver() ? List.of() : Branch.choices(run);
+        List<String> made = run.isOver() ? List.of() : Branch.formatChoices(run);
         out.println(made.isEmpty() ? "nothing was chosen at this event" : String.join(", ", made));
     }
 

@@ -110,12 +110,12 @@ final class SummaryCommand extends SimSubcommand {
                     renamed.value().substring(end + 1));
         }
         for (String metric : metrics) {
-            if (!summary.metrics().contains(metric)) {
+            if (!summary.listMetrics().contains(metric)) {
                 throw new IllegalArgumentException(
-                        "no run has a value of " + metric + SimilarWord.hint(metric, summary.metrics()));
+                        "no run has a value of " + metric + SimilarWord.hint(metric, summary.listMetrics()));
             }
         }
-        ResultTable table = summary.table(metrics);
+        ResultTable table = summary.toTable(metrics);
         if (table.size() == 0) {
             throw new IllegalArgumentException(
                     file + " has no numeric results" + (metrics.isEmpty() ? "" : " for " + metrics));
@@ -123,21 +123,23 @@ final class SummaryCommand extends SimSubcommand {
         PrintWriter out = out();
         out.print(
                 switch (format) {
-                    case "csv" -> table.csv();
-                    case "jsonl" -> table.jsonLines();
-                    case "markdown" -> table.markdown();
-                    case "latex" -> summary.shortTable(metrics).latex();
+                    case "csv" -> table.toCsv();
+                    case "jsonl" -> table.toJsonLines();
+                    case "markdown" -> table.toMarkdown();
+                    case "latex" -> summary.toShortTable(metrics).toLatex();
                     default ->
                         throw new IllegalArgumentException(
                                 "--format must be csv, jsonl, markdown or latex, not " + format);
                 });
-        printWarnings(summary.incomplete(metrics));
+        printWarnings(summary.findMissingValueWarnings(metrics));
         if (svg != null) {
-            Chart chart = distribution ? summary.distribution(metrics.get(0)) : summary.chart(metrics.get(0), axis);
+            Chart chart = distribution
+                    ? summary.createDistributionChart(metrics.get(0))
+                    : summary.createMeanChart(metrics.get(0), axis);
             Files.writeString(
                     svg,
-                    chart.logarithmic(logarithmic.contains("x"), logarithmic.contains("y"))
-                            .svg());
+                    chart.withLogarithmicAxes(logarithmic.contains("x"), logarithmic.contains("y"))
+                            .toSvg());
             // This goes to standard error, because standard output contains the table.
             err().println("written: " + svg);
         }

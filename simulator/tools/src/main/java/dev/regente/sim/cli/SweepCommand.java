@@ -79,7 +79,7 @@ final class SweepCommand extends SimSubcommand {
         SweepPlan plan = new SweepPlan(source, forAll, parseSweepOptions(source, forAll));
         source.files().notes().forEach(err()::println);
         printWarnings(plan.warnings());
-        warnIfOrderingAddsLatency(plan.scenario(0));
+        warnIfOrderingAddsLatency(plan.createScenario(0));
         ScenarioOptions.warnOfUnusedKeys(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
         String stem = PlainText.fileName(plan.name()) + "-" + plan.digest();
@@ -130,7 +130,7 @@ final class SweepCommand extends SimSubcommand {
 
     private int mergeAndReport(SweepPlan plan, Shard part, Path file, SweepRunner.Progress end) throws IOException {
         PrintWriter text = out();
-        long failed = SweepRunner.failed(file);
+        long failed = SweepRunner.countFailedRuns(file);
         text.printf("%s: %d runs, %d failed%n", plan.name(), end.total(), failed);
         if (part.equals(Shard.WHOLE)) {
             MergeCommand.writeResults(Merge.of(List.of(file)), out.resolve(MergeCommand.stripShardSuffix(file)), text);

@@ -9,7 +9,7 @@ import dev.regente.sim.scenario.PlainText;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.tla.Mapping;
 import dev.regente.sim.tla.Tlc;
-import dev.regente.sim.tla.Validation;
+import dev.regente.sim.tla.TraceValidation;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class ValidateCommand extends SimSubcommand {
     @Option(
             names = "--mapping",
             paramLabel = "FILE",
-            description = "Your TLA+ module that maps events to steps of your model(default: a bundled model).")
+            description = "Your TLA+ module that maps events to steps of your model (default: a bundled model).")
     private Path mappingFile;
 
     @Option(
@@ -72,7 +72,7 @@ final class ValidateCommand extends SimSubcommand {
         Mapping mapping = mappingFile == null ? Mapping.of(scenario) : Mapping.read(mappingFile);
         Tlc tlc = Tlc.find(tlcJar);
         warnIfNotRepeatable(scenario);
-        Validation validation = new Validation(mapping);
+        TraceValidation validation = new TraceValidation(mapping);
         if (isRecorded) {
             addRecordedRun(validation, recorded);
         } else {
@@ -88,15 +88,15 @@ final class ValidateCommand extends SimSubcommand {
                     "the mapping never compares the kernel's state with the model's, so a wrong state is not noticed;"
                             + " let Matches read e.state"));
         }
-        List<Validation.Verdict> verdicts;
+        List<TraceValidation.Verdict> verdicts;
         try (ProgressLine progress = new ProgressLine(err())) {
             verdicts = runTlc(validation, tlc, progress);
         }
         return printVerdicts(mapping, verdicts, validation.extraSteps());
     }
 
-    private void addRecordedRun(Validation validation, RunFile recorded) {
-        validation.add(name, watcher -> {
+    private void addRecordedRun(TraceValidation validation, RunFile recorded) {
+        validation.recordRun(name, watcher -> {
             Replay.Result replayed = Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
             replayed.differences()
                     .forEach(difference -> err().println("replay differs from the recording: " + difference));
@@ -104,7 +104,7 @@ final class ValidateCommand extends SimSubcommand {
         });
     }
 
-    private void addRunForEachSeed(Validation validation, Scenario scenario) {
+    private void addRunForEachSeed(TraceValidation validation, Scenario scenario) {
         long[] range = seeds == null ? new long[] {scenario.seed(), scenario.seed()} : parseSeedRange(seeds);
         if (range[1] < range[0]) {
             throw new IllegalArgumentException("--seeds must go from a smaller to a larger number, not " + seeds);
@@ -112,11 +112,12 @@ final class ValidateCommand extends SimSubcommand {
         for (long i = 0; i <= range[1] - range[0]; i++) {
             long seed = range[0] + i;
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
-            validation.add("seed " + seed, watcher -> run.run(Choices.unrecorded(seed), List.of(watcher)));
+            validation.recordRun("seed " + seed, watcher -> run.run(Choices.unrecorded(seed), List.of(watcher)));
         }
     }
 
-    private List<Validation.Verdict> runTlc(Validation validation, Tlc tlc, ProgressLine progress) throws IOException {
+    private List<TraceValidation.Verdict> runTlc(TraceValidation validation, Tlc tlc, ProgressLine progress)
+            throws IOException {
         if (directory != null) {
             Files.createDirectories(directory);
             if (mappingFile != null
@@ -143,22 +144,22 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
-    private int printVerdicts(Mapping mapping, List<Validation.Verdict> verdicts, String extraSteps) {
+    private int printVerdicts(Mapping mapping, List<TraceValidation.Verdict> verdicts, String extraSteps) {
         PrintWriter out = out();
         int rejected = 0;
         int incomplete = 0;
         boolean violated = false;
-        for (Validation.Verdict verdict : verdicts) {
+        for (TraceValidation.Verdict verdict : verdicts) {
             List<String> lines = verdict.lines().stream().map(PlainText::lines).toList();
-            if (verdict.result() == Validation.Result.REJECTED) {
+            if (verdict.result() == TraceValidation.Result.REJECTED) {
                 out.println(verdict.name() + ": REJECTED at " + lines.get(0));
                 if (++rejected <= EXPLAINED_RUNS) {
                     lines.stream().skip(1).forEach(line -> out.println("  " + line));
                 }
-            } else if (verdict.result() == Validation.Result.INCOMPLETE) {
+            } else if (verdict.result() == TraceValidation.Result.INCOMPLETE) {
                 incomplete++;
                 out.println(verdict.name() + ": NOT CHECKED " + lines.get(0));
-            } else if (verdict.result() == Validation.Result.VACUOUS && ++incomplete <= EXPLAINED_RUNS) {
+            } else if (verdict.result() == TraceValidation.Result.VACUOUS && ++incomplete <= EXPLAINED_RUNS) {
                 out.println(verdict.name() + ": NOT CHECKED: " + lines.get(0));
             }
             if (verdict.violation() != null) {
@@ -174,11 +175,11 @@ final class ValidateCommand extends SimSubcommand {
                 verdicts.size(),
                 rejected,
                 incomplete,
-                verdicts.stream().mapToInt(Validation.Verdict::events).sum());
+                verdicts.stream().mapToInt(TraceValidation.Verdict::events).sum());
         if (rejected < verdicts.size()) {
             int steps = verdicts.stream()
-                    .filter(verdict -> verdict.result() != Validation.Result.REJECTED)
-                    .mapToInt(Validation.Verdict::steps)
+                    .filter(verdict -> verdict.result() != TraceValidation.Result.REJECTED)
+                    .mapToInt(TraceValidation.Verdict::steps)
                     .sum();
             out.printf(Locale.ROOT, "the fewest steps of the model that explain them: %,d%n", steps);
             if (steps == 0) {

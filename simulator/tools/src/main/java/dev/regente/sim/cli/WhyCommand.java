@@ -99,7 +99,7 @@ final class WhyCommand extends SimSubcommand {
         }
         Timeline.explainMissingLeader(recorded).ifPresent(out::println);
         if (svg != null) {
-            Files.writeString(svg, curve.svg(recorded.scenario().name()));
+            Files.writeString(svg, curve.toSvg(recorded.scenario().name()));
             out.println("picture: " + svg);
         }
         return HELD;

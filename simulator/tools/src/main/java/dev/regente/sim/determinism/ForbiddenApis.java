@@ -14,8 +14,7 @@ final class ForbiddenApis {
     static final String THREADS =
             "do not use threads or locks: handlers run one at a time; publish a notice to reach other kernels";
     private static final String IO = "use host.persist for durable state, and host.explain for log output";
-    private static final String IDENTITY =
-            "identity hash codes differ from launch to launch: compare and order objects by their content";
+    private static final String IDENTITY = "it differs from launch to launch: compare and order by content";
     static final String ORDER = "its order differs from launch to launch: use TreeMap, TreeSet or a list";
     private static final String REFLECTION = "do not use reflection: its order and its results vary";
 

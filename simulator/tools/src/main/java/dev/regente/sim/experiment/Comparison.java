@@ -35,7 +35,7 @@ final class Comparison {
             boolean agrees) {
         @Override
         public String toString() {
-            return algorithm + ", " + nodes + " nodes, " + what + ": " + Numbers.plain(theory) + "; simulated "
+            return algorithm + ", " + nodes + " nodes, " + what + ": " + Numbers.formatPlain(theory) + "; simulated "
                     + measured + (runs > 1 ? " (" + runs + ")" : "");
         }
     }
@@ -111,7 +111,7 @@ final class Comparison {
                 "section", "algorithm", "n", "what", "theory", "measured", "low", "high", "runs", "agrees");
         for (Row row : rows) {
             Interval found = row.measured();
-            table.row(
+            table.addRow(
                     row.section(),
                     row.algorithm(),
                     row.nodes(),
@@ -134,13 +134,13 @@ final class Comparison {
         Map<String, List<Row>> sections =
                 rows.stream().collect(Collectors.groupingBy(Row::section, LinkedHashMap::new, Collectors.toList()));
         ResultTable table = new ResultTable("section", "algorithms", "nodes", "rows", "for example");
-        sections.forEach((title, section) -> table.row(
+        sections.forEach((title, section) -> table.addRow(
                 title,
                 section.stream().map(Row::algorithm).distinct().collect(Collectors.joining(", ")),
                 formatClusterSizes(section),
                 section.size(),
                 section.get(section.size() - 1)));
-        return table.markdown()
+        return table.toMarkdown()
                 + findMismatches().stream()
                         .map(row -> "\nDIFFERS: " + row + "\n")
                         .collect(Collectors.joining());

@@ -75,7 +75,7 @@ public final class FlappingExperiment implements Experiment {
         ResultTable table = new ResultTable("", "up 4 s, down 1 s", "up 1 s, down 1 s");
         for (String[] variant : VARIANTS) {
             String[] changes = Stream.of(variant).skip(1).toArray(String[]::new);
-            table.row(
+            table.addRow(
                     variant[0],
                     measureAndFormatCell("4s", settings, runs, changes),
                     measureAndFormatCell("1s", settings, runs, changes));
@@ -88,7 +88,7 @@ public final class FlappingExperiment implements Experiment {
                 timeout 500 ms, lease 500 ms, hold-down 3 s. The table counts changes of leader, and in brackets those to the \
                 principal: minimum to maximum of %d runs.
 
-                """.formatted(runs) + table.markdown();
+                """.formatted(runs) + table.toMarkdown();
     }
 
     private static String measureAndFormatCell(String up, Settings settings, int runs, String... changes) {

@@ -98,7 +98,7 @@ public final class OneWayCuts implements Experiment {
                 effects.addAll(own);
             }
             if (effects.stream().anyMatch(each -> each.changes() > 0)) {
-                table.row(row.toArray());
+                table.addRow(row.toArray());
             }
             all.addAll(effects);
         }
@@ -118,7 +118,7 @@ public final class OneWayCuts implements Experiment {
                         runs,
                         listCuts().size() - table.size(),
                         listCuts().size(),
-                        table.markdown(),
+                        table.toMarkdown(),
                         all.size(),
                         changes == 1 ? "once" : changes + " times",
                         settled);

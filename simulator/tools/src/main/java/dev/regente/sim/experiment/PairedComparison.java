@@ -54,7 +54,7 @@ public record PairedComparison(List<Pair> pairs) {
     }
 
     private static Map<String, Double> runAndMeasure(ScenarioRun run, long seed) {
-        return RunReport.metrics(RunReport.of(run.run(Choices.unrecorded(seed))));
+        return RunReport.extractMetrics(RunReport.of(run.run(Choices.unrecorded(seed))));
     }
 
     /** Compares each metric that at least one of the scenarios reports. The result is sorted by metric name. */
@@ -119,7 +119,7 @@ public record PairedComparison(List<Pair> pairs) {
             }
             row.add(line.correlation());
             row.replaceAll(value -> value instanceof Double number && number.isNaN() ? null : value);
-            table.row(row.toArray());
+            table.addRow(row.toArray());
         }
         return table.withColumn("regente", RunFile.thisProgram());
     }
@@ -129,7 +129,7 @@ public record PairedComparison(List<Pair> pairs) {
         ResultTable table = new ResultTable("seed", "metric", "a", "b");
         for (Pair pair : pairs) {
             pair.metricNames()
-                    .forEach(name -> table.row(
+                    .forEach(name -> table.addRow(
                             pair.seed(), name, pair.a().get(name), pair.b().get(name)));
         }
         return table.withColumn("regente", RunFile.thisProgram());

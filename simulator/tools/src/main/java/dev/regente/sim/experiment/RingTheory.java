@@ -227,8 +227,8 @@ record RingTheory(Comparison table, long seed, int runs) {
 
     /** Creates a chart of the mean number of messages in random rings, both theoretical and simulated. */
     static Chart createChart(Comparison table) {
-        Chart chart =
-                new Chart("Election messages, all start, random rings", "nodes", "messages").logarithmic(true, true);
+        Chart chart = new Chart("Election messages, all start, random rings", "nodes", "messages")
+                .withLogarithmicAxes(true, true);
         Map<String, String> names = Map.of(
                 CHANG_ROBERTS, "Chang-Roberts", HIRSCHBERG_SINCLAIR, "Hirschberg-Sinclair", "dkr", "Dolev-Klawe-Rodeh");
         for (String algorithm : List.of(CHANG_ROBERTS, HIRSCHBERG_SINCLAIR, "dkr")) {
@@ -241,8 +241,8 @@ record RingTheory(Comparison table, long seed, int runs) {
                     simulated.add(new Chart.Point(row.nodes(), measured.estimate(), measured.halfWidth()));
                 }
             }
-            chart.line(names.get(algorithm) + ", theory", theory);
-            chart.points(names.get(algorithm) + ", simulated", simulated);
+            chart.addLine(names.get(algorithm) + ", theory", theory);
+            chart.addPoints(names.get(algorithm) + ", simulated", simulated);
         }
         return chart;
     }

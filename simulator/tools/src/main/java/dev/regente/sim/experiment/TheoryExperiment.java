@@ -28,12 +28,12 @@ public final class TheoryExperiment implements Experiment {
         new DetectorTheory(comparison, seed, runs).compare();
         List<Comparison.Row> differing = comparison.findMismatches();
         differing.forEach(row -> settings.progress().accept("differs: " + row));
-        settings.attachments().accept("theory.csv", comparison.toTable().csv());
-        settings.attachments().accept("theory.jsonl", comparison.toTable().jsonLines());
+        settings.attachments().accept("theory.csv", comparison.toTable().toCsv());
+        settings.attachments().accept("theory.jsonl", comparison.toTable().toJsonLines());
         settings.attachments()
                 .accept(
                         "theory-messages.svg",
-                        RingTheory.createChart(comparison).svg());
+                        RingTheory.createChart(comparison).toSvg());
         return """
                 # Theory beside the simulator
 

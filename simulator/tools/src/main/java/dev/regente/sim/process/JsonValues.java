@@ -202,13 +202,13 @@ public final class JsonValues {
                 for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
                     fields.put(name, read(parser, parser.nextToken()));
                 }
-                yield asObject(fields);
+                yield decodeObject(fields);
             }
             default -> Value.of(token.asString());
         };
     }
 
-    private static Value asObject(NavigableMap<String, Value> fields) {
+    private static Value decodeObject(NavigableMap<String, Value> fields) {
         Value type = fields.remove(TYPE);
         String name = type == null ? "" : asString(type);
         String tag = fields.ceilingKey("$");

@@ -16,10 +16,10 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;
     private final Setting setting;
     private Connection connection;
-    private long number;
-    /** The present state; null if only the process knows it. */
+    private long kernelId;
+    /** The cached state of the kernel, or null if only the external process knows the current state. */
     private Value state;
-    /** Whether the kernel in the process has yet to be given {@link #state}. */
+    /** True if {@link #state} still has to be sent to the external process before the next event. */
     private boolean stale;
 
     RemoteKernel(KernelProgram program, Setting setting) {
@@ -32,11 +32,13 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         try {
             synchronized (connect()) {
                 if (stale) {
-                    requireNoError(connection.sendRequest(request("restore").with("state", state)));
+                    requireNoError(
+                            connection.sendRequest(createRequest("restore").with("state", state)));
                 }
                 stale = false;
                 state = null;
-                handle(Requests.event(event).with("kernel", number).with("now", host.now()), host);
+                sendEventAndApplyEffects(
+                        Requests.encodeEvent(event).with("kernel", kernelId).with("now", host.now()), host);
             }
         } catch (KernelFailure e) {
             throw new KernelFailure(e.getMessage() + "; the event was " + Requests.describe(event), e.isEnd());
@@ -47,7 +49,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
      * Sends an event and applies the effects of all replies. If the host rejects an effect, the remaining ones are
      * skipped.
      */
-    private void handle(Value.Rec event, Host<JsonMessage> host) {
+    private void sendEventAndApplyEffects(Value.Rec event, Host<JsonMessage> host) {
         RuntimeException refused = null;
         Value.Rec reply = connection.sendRequest(event);
         while (true) {
@@ -81,7 +83,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     public Value save() {
         if (state == null) {
             synchronized (connect()) {
-                Value.Rec reply = requireNoError(connection.sendRequest(request("save")));
+                Value.Rec reply = requireNoError(connection.sendRequest(createRequest("save")));
                 if (!reply.has("state")) {
                     throw connection.abort("answers save without a state");
                 }
@@ -113,16 +115,16 @@ final class RemoteKernel implements Kernel<JsonMessage> {
         }
         Connection next = program.getOrStartConnection();
         synchronized (next) {
-            number = next.allocateKernelId(this);
-            requireNoError(next.sendRequest(request("create").with("setting", Requests.setting(setting))));
+            kernelId = next.allocateKernelId(this);
+            requireNoError(next.sendRequest(createRequest("create").with("setting", Requests.encodeSetting(setting))));
         }
         connection = next;
         stale = state != null;
         return next;
     }
 
-    private Value.Rec request(String type) {
-        return Connection.createRequest(type).with("kernel", number);
+    private Value.Rec createRequest(String type) {
+        return Connection.createRequest(type).with("kernel", kernelId);
     }
 
     private static Value.Rec requireNoError(Value.Rec reply) {

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 final class Requests {
     private Requests() {}
 
-    static Value setting(Setting setting) {
+    static Value encodeSetting(Setting setting) {
         Map<String, Value> settings = new TreeMap<>();
         setting.settings().forEach((name, text) -> settings.put(name, JsonValues.of(text)));
         return Value.rec("")
@@ -25,7 +25,7 @@ final class Requests {
                 .with("settings", new Value.Rec("", settings));
     }
 
-    static Value.Rec event(Event<JsonMessage> event) {
+    static Value.Rec encodeEvent(Event<JsonMessage> event) {
         if (event instanceof Event.Received<JsonMessage> received) {
             return Connection.createRequest("received")
                     .with("from", received.from())

@@ -1,5 +1,5 @@
 /**
- * Kernels in any language: a child process that speaks JSON lines, as {@code docs/simulator/kernel-protocol.md}
- * defines.
+ * Runs kernels written in any language as child processes, which exchange lines of JSON with the simulator. The
+ * protocol is defined in {@code docs/simulator/kernel-protocol.md}.
  */
 package dev.regente.sim.process;

@@ -12,17 +12,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Changes one choice of a recorded run: all earlier choices are as recorded, all later ones are drawn from a seed.
+ * An alternative course of a recorded run, in which one random choice has a different value. All earlier choices are
+ * taken from the recording, and all later ones are drawn from a seed.
  *
  * @param event the number of the event
- * @param label the label of the choice; empty for the first choice of the event
+ * @param label the label of the choice to change, or an empty string for the event's first choice
  * @param value the new value, as an offset from the smallest allowed value
  */
 public record Branch(long event, String label, long value) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,15})=(?:([^:]+):)?([0-9]{1,18})");
     private static final int NEAR = 3;
 
-    /** Parses {@code 812=1} or {@code 812=link/1>2:1}. */
+    /** Parses {@code EVENT=VALUE} or {@code EVENT=LABEL:VALUE}, such as {@code 812=1} or {@code 812=link/1>2:1}. */
     public static Branch parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
@@ -36,7 +37,7 @@ public record Branch(long event, String label, long value) {
                 Long.parseLong(matcher.group(3)));
     }
 
-    /** A choice, its event, and its index in the recording. */
+    /** A recorded choice. {@code place} is its index in the recording, and {@code offset} the chosen value. */
     private record RecordedChoice(long event, int place, String label, long offset) {
         @Override
         public String toString() {
@@ -47,11 +48,11 @@ public record Branch(long event, String label, long value) {
     /**
      * Runs the scenario with the changed choice.
      *
-     * @param seed for the later choices
+     * @param seed the seed from which the choices after the changed one are drawn
      * @throws IllegalArgumentException if there is no such choice or value; the message lists those that exist
      */
-    public ScenarioRun.Outcome of(Scenario scenario, Choices.Recording recording, long seed) {
-        RecordedChoice choice = find(scenario, recording);
+    public ScenarioRun.Outcome run(Scenario scenario, Choices.Recording recording, long seed) {
+        RecordedChoice choice = findChoice(scenario, recording);
         Choices.Recording changed = recording.prefix(choice.place());
         changed.add(changed.label(choice.label()), value);
         Choices choices = Choices.prefix(changed, changed.size(), seed);
@@ -63,13 +64,13 @@ public record Branch(long event, String label, long value) {
         return outcome;
     }
 
-    private RecordedChoice find(Scenario scenario, Choices.Recording recording) {
+    private RecordedChoice findChoice(Scenario scenario, Choices.Recording recording) {
         Stepper run = new Stepper(scenario, Choices.replay(recording));
         List<RecordedChoice> here = new ArrayList<>();
         List<RecordedChoice> near = new ArrayList<>();
         String line = "";
         while (run.step() && run.last().index() <= event + 1_000) {
-            List<RecordedChoice> made = choicesOfEvent(run);
+            List<RecordedChoice> made = findChoicesOfEvent(run);
             long index = run.last().index();
             if (index == event) {
                 here = made;
@@ -100,7 +101,7 @@ public record Branch(long event, String label, long value) {
                 + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 
-    private static List<RecordedChoice> choicesOfEvent(Stepper run) {
+    private static List<RecordedChoice> findChoicesOfEvent(Stepper run) {
         Choices.Recording all = run.choices().recording();
         List<RecordedChoice> made = new ArrayList<>();
         for (int i = run.choicesBefore(); i < all.size(); i++) {
@@ -110,7 +111,7 @@ public record Branch(long event, String label, long value) {
     }
 
     /** Returns the choices of the current event, as {@code LABEL=VALUE}. */
-    public static List<String> choices(Stepper run) {
-        return choicesOfEvent(run).stream().map(RecordedChoice::toString).toList();
+    public static List<String> formatChoices(Stepper run) {
+        return findChoicesOfEvent(run).stream().map(RecordedChoice::toString).toList();
     }
 }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The causal history of a violation in a recorded run, in numbered sentences. */
+/** Explains a violation in a recorded run by describing, in numbered sentences, the events that led to it. */
 public final class CausalHistory {
     private final CausalGraph causes = new CausalGraph(
             notice -> notice instanceof ElectionNotice.Elected || notice instanceof ElectionNotice.LeadUntil);
@@ -27,17 +27,19 @@ public final class CausalHistory {
         outcome = run.run(choices, List.of(causes, story), Long.MAX_VALUE);
     }
 
-    /** Returns the history of a run with the system of its scenario. */
-    public static List<String> of(RunFile file, String property) {
-        return of(SystemUnderTest.named(file.scenario().system()), file, property);
+    /** Explains a violation, replaying the run with the system that its scenario names. */
+    public static List<String> explain(RunFile file, String property) {
+        return explain(SystemUnderTest.named(file.scenario().system()), file, property);
     }
 
     /**
-     * Returns the events that led to the violation, and the violation; see {@link CausalStory}.
+     * Replays the run and returns sentences that describe the events leading to the violation, followed by the
+     * violation itself. See {@link CausalStory}.
      *
-     * @param property the name of the property that was violated or found
+     * @param property the name of the violated property, which may also be that of a finding (a violation outside the
+     *     algorithm's assumptions)
      */
-    public static List<String> of(SystemUnderTest system, RunFile file, String property) {
+    public static List<String> explain(SystemUnderTest system, RunFile file, String property) {
         CausalHistory history =
                 new CausalHistory(new ScenarioRun(system, file.scenario()), Choices.replay(file.choices()));
         List<String> lines = Stream.concat(history.outcome.violations().stream(), history.outcome.findings().stream())
@@ -51,12 +53,12 @@ public final class CausalHistory {
     /**
      * The size of a history.
      *
-     * @param past events in the causal past
-     * @param steps the numbered sentences
+     * @param past the number of events that causally precede the violation
+     * @param steps the number of sentences in the explanation
      */
     record HistorySize(int past, int steps) {}
 
-    /** Returns the size of the history of a violation; without one, that of the whole run. */
+    /** Executes the run and measures the history of the given violation or, if there is none, of the whole run. */
     static HistorySize measure(ScenarioRun run, Choices choices, Optional<Violation> found) {
         CausalHistory history = new CausalHistory(run, choices);
         return found.map(each -> new HistorySize(

@@ -35,16 +35,16 @@ public final class FailureText {
     private final ScenarioRun run;
     private final ScenarioRun.Outcome outcome;
     private final Path path;
-    private Optional<Page> page = Optional.empty();
+    private Optional<PageWriter> page = Optional.empty();
     private boolean detailsInFile;
 
-    /** Writes a page that shows a run. */
-    public interface Page {
-        /** Replays the recorded run into this file. */
+    /** Writes an HTML page that shows a run. */
+    public interface PageWriter {
+        /** Replays the recorded run and writes the page to the given file. */
         void write(ScenarioRun run, RunFile recorded, Path file) throws IOException;
     }
 
-    /** Creates the message for an outcome that did not hold. */
+    /** Prepares the message for a run that violated a property or missed an expectation. */
     public FailureText(ScenarioRun run, ScenarioRun.Outcome outcome) {
         this.run = run;
         this.outcome = outcome;
@@ -52,13 +52,16 @@ public final class FailureText {
                 GeneratedRun.FAILURES.resolve(GeneratedRun.fileName(outcome)).toAbsolutePath();
     }
 
-    /** Also writes a page of the smallest run. */
-    public FailureText withPage(Page writer) {
+    /** Makes {@link #write} also produce an HTML page of the smallest failing run. */
+    public FailureText withPage(PageWriter writer) {
         page = Optional.of(writer);
         return this;
     }
 
-    /** Moves the details of the election from the message to a file, for a test of an application. */
+    /**
+     * Makes {@link #write} put the election's details into a file instead of the message. This suits tests of
+     * applications, whose authors rarely need them.
+     */
     public FailureText withDetailsInFile() {
         detailsInFile = true;
         return this;
@@ -67,18 +70,18 @@ public final class FailureText {
     /**
      * Saves the runs and returns the message.
      *
-     * @param place identifies the run among several; empty if there is only one
-     * @param replay returns the commands that replay a file
+     * @param place a label that tells this run apart from the test's other runs; empty if there is only one
+     * @param replay a function that returns the shell commands for replaying a saved run
      */
     public String write(String place, Function<Path, List<String>> replay) {
         try {
-            return String.join("\n", lines(place, replay)) + "\n";
+            return String.join("\n", saveRunsAndBuildLines(place, replay)) + "\n";
         } catch (IOException e) {
             throw new UncheckedIOException("cannot save the failing run as " + path, e);
         }
     }
 
-    private List<String> lines(String place, Function<Path, List<String>> replay) throws IOException {
+    private List<String> saveRunsAndBuildLines(String place, Function<Path, List<String>> replay) throws IOException {
         RunFile file = RunFile.of(run, outcome);
         RunFiles.save(file, path);
         Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
@@ -93,18 +96,20 @@ public final class FailureText {
         Optional<Shrinker.Result> smaller =
                 shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
         smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
-                + result.after().brief()));
-        addOutline(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
+                + result.after().toShortString()));
+        addOutlineAndWritePage(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
         replay.apply(path).forEach(command -> lines.add("replay it: " + command));
         if (smaller.isPresent()) {
-            RunFiles.save(smaller.get().shrunk(), sibling("-shrunk.run"));
-            replay.apply(sibling("-shrunk.run")).forEach(command -> lines.add("replay the shrunk one: " + command));
+            RunFiles.save(smaller.get().shrunk(), resolveWithSuffix("-shrunk.run"));
+            replay.apply(resolveWithSuffix("-shrunk.run"))
+                    .forEach(command -> lines.add("replay the shrunk one: " + command));
         }
-        List<String> details = new ArrayList<>(shrunk.map(this::history).orElse(List.of()));
+        List<String> details =
+                new ArrayList<>(shrunk.map(this::explainViolation).orElse(List.of()));
         details.add("how it ended:");
         details.addAll(tail.lines());
         if (detailsInFile) {
-            lines.add("the steps of the election: " + Files.write(sibling(".txt"), details));
+            lines.add("the steps of the election: " + Files.write(resolveWithSuffix(".txt"), details));
         } else {
             lines.addAll(details);
         }
@@ -131,7 +136,7 @@ public final class FailureText {
     }
 
     /** Adds the faults and the outline of a run, and writes its page. */
-    private void addOutline(RunFile file, List<String> lines) throws IOException {
+    private void addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
         FailureOutline outline = new FailureOutline();
         ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();
@@ -148,13 +153,13 @@ public final class FailureText {
         lines.addAll(outline.lines());
         lines.add("      Broken: " + again.firstFailure());
         if (page.isPresent()) {
-            page.get().write(shown, file, sibling(".html"));
-            lines.add("view it: " + sibling(".html").toUri());
+            page.get().write(shown, file, resolveWithSuffix(".html"));
+            lines.add("view it: " + resolveWithSuffix(".html").toUri());
         }
     }
 
-    private List<String> history(Shrinker.Result result) {
-        List<String> history = CausalHistory.of(run.system(), result.shrunk(), result.property());
+    private List<String> explainViolation(Shrinker.Result result) {
+        List<String> history = CausalHistory.explain(run.system(), result.shrunk(), result.property());
         int left = Math.max(0, history.size() - MAX_HISTORY_LINES);
         List<String> lines = new ArrayList<>(List.of("what led to it:"));
         if (left > 0) {
@@ -164,7 +169,7 @@ public final class FailureText {
         return lines;
     }
 
-    private Path sibling(String ending) {
+    private Path resolveWithSuffix(String ending) {
         return path.resolveSibling(path.getFileName().toString().replaceAll("\\.run$", ending));
     }
 }

@@ -20,25 +20,32 @@ public final class GeneratedRun {
 
     private GeneratedRun() {}
 
-    /** Runs a scenario with its own seed and system. */
+    /**
+     * Runs a scenario with the seed and the system that it names, and throws {@link AssertionError} if the run fails.
+     */
     public static ScenarioRun.Outcome check(Scenario scenario) {
         return check(SystemUnderTest.named(scenario.system()), scenario);
     }
 
-    /** Runs a scenario with its own seed and this system. */
+    /**
+     * Runs a scenario on the given system with the scenario's seed, and throws {@link AssertionError} if the run fails.
+     */
     public static ScenarioRun.Outcome check(SystemUnderTest system, Scenario scenario) {
         return check(system, scenario, Choices.seeded(scenario.seed()));
     }
 
-    /** Runs a scenario with these numbers as choices, followed by zeros; see {@link Choices#ofInts}. */
+    /**
+     * Runs a scenario whose random choices are the given numbers, followed by zeros (see {@link Choices#ofInts}), and
+     * throws {@link AssertionError} if the run fails.
+     */
     public static ScenarioRun.Outcome check(SystemUnderTest system, Scenario scenario, List<Integer> numbers) {
         return check(system, scenario, Choices.ofInts(numbers));
     }
 
     /**
-     * Runs a scenario with these choices.
+     * Runs a scenario with the given source of random choices, and checks that it passes.
      *
-     * @throws AssertionError if anything is violated
+     * @throws AssertionError if a property is violated or an expectation is not met
      */
     public static ScenarioRun.Outcome check(SystemUnderTest system, Scenario scenario, Choices choices) {
         ScenarioRun run = new ScenarioRun(system, scenario);
@@ -49,7 +56,7 @@ public final class GeneratedRun {
         throw new AssertionError(new FailureText(run, outcome).write("", file -> List.of(replayCommand(file))));
     }
 
-    /** Returns the command that replays this run. */
+    /** Returns a shell command that replays the run saved in the given file. */
     public static String replayCommand(Path file) {
         return LauncherCommand.of(
                 "",
@@ -57,7 +64,10 @@ public final class GeneratedRun {
                         "sim", "replay", file.toAbsolutePath().toString()));
     }
 
-    /** Returns a file name with the violated property; different runs have different names. */
+    /**
+     * Returns a file name for saving a run. It consists of the scenario's name, the violated property and the start of
+     * the run's fingerprint, so different runs get different names.
+     */
     public static String fileName(ScenarioRun.Outcome outcome) {
         String property = outcome.held()
                 ? "held"

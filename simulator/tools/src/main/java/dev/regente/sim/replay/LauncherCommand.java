@@ -18,20 +18,20 @@ public final class LauncherCommand {
     private LauncherCommand() {}
 
     /**
-     * Returns a command for the shells of this operating system.
+     * Formats a {@code regente} command with the given arguments, quoted for the shells of this operating system.
      *
-     * @param classes the class path of the user's own classes; empty for none
+     * @param classes the class path of the user's own classes, or an empty string if there are none
      */
     public static String of(String classes, String... words) {
         boolean windows = File.separatorChar == '\\';
-        return write(
+        return format(
                 windows,
-                launcher(System.getProperty("regente.launcher"), windows ? ".\\regente" : "./regente"),
+                chooseLauncherPath(System.getProperty("regente.launcher"), windows ? ".\\regente" : "./regente"),
                 classes,
                 words);
     }
 
-    /** Quotes one word of a command for the shells of this operating system, if it needs that. */
+    /** Quotes one argument for the shells of this operating system, if it contains special characters. */
     public static String quoted(String word) {
         return quoted(File.separatorChar == '\\', word);
     }
@@ -40,27 +40,27 @@ public final class LauncherCommand {
      * Returns {@code relativePath} if the launcher is in the working directory or its location is unknown, as in tests.
      * Otherwise returns the launcher's full path.
      */
-    private static String launcher(String file, String relativePath) {
+    private static String chooseLauncherPath(String file, String relativePath) {
         return file == null || Path.of("").toAbsolutePath().equals(Path.of(file).getParent()) ? relativePath : file;
     }
 
-    static String write(boolean windows, String launcher, String classes, String... words) {
-        String command = (windows ? quotedParts(launcher) : quoted(false, launcher)) + " "
+    static String format(boolean windows, String launcher, String classes, String... words) {
+        String command = (windows ? quotePathSegments(launcher) : quoted(false, launcher)) + " "
                 + Arrays.stream(words).map(word -> quoted(windows, word)).collect(Collectors.joining(" "));
         if (classes.isEmpty()) {
             return command;
         }
-        // the only form that works in both shells of Windows and sets the variable for this command only
+        // This is the only form that works in both cmd and PowerShell and sets the variable for just this command.
         return windows
                 ? "cmd /c \"set REGENTE_CLASSPATH=" + classes + "&& " + command + "\""
                 : "REGENTE_CLASSPATH=" + quoted(false, classes) + " " + command;
     }
 
     /**
-     * Quotes only the directories that need it: PowerShell takes a line that begins with a quote for a text, not for a
-     * command. Both shells of Windows accept quotes inside a path.
+     * Quotes only the path segments that need it, because PowerShell treats a line that begins with a quote as a string
+     * instead of a command. Both cmd and PowerShell accept quotes inside a path.
      */
-    private static String quotedParts(String launcher) {
+    private static String quotePathSegments(String launcher) {
         return Arrays.stream(launcher.split("\\\\"))
                 .map(part -> quoted(true, part))
                 .collect(Collectors.joining("\\"));

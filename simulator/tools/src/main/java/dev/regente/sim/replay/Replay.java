@@ -22,11 +22,12 @@ public final class Replay {
     /**
      * The result of a replay.
      *
-     * @param differences from the recorded run, in sentences; empty if both are equal to the last bit
+     * @param differences a sentence for each way in which the replay differs from the recording; empty if they are
+     *     identical
      */
     public record Result(ScenarioRun.Outcome outcome, List<String> differences) {}
 
-    /** Records the first event at which a choice does not fit the recording. */
+    /** Records the first event at which the run asks for a random choice that does not match the recording. */
     private static final class DivergenceWatch implements Checker {
         private final Choices choices;
         private long event = -1;
@@ -43,18 +44,18 @@ public final class Replay {
         }
     }
 
-    /** Repeats a run with the system of its scenario. */
+    /** Replays a run on the system that its scenario names, and passes each line of the trace to {@code trace}. */
     public static Result of(RunFile file, Consumer<String> trace) {
         return of(new ScenarioRun(file.scenario()), file, trace);
     }
 
-    /** Repeats a run with this system. */
+    /** Replays a recording with the given {@code run}, and passes each line of the trace to {@code trace}. */
     public static Result of(ScenarioRun run, RunFile file, Consumer<String> trace) {
         NodeLabels labels = NodeLabels.of(file.scenario());
         return of(run, file, List.of(new Trace(line -> trace.accept(labels.text(line)))));
     }
 
-    /** Repeats a run with this system, observed by these checkers. */
+    /** Replays a recording with the given {@code run}, while the checkers observe each event. */
     public static Result of(ScenarioRun run, RunFile file, List<? extends Checker> checkers) {
         Choices choices = Choices.replay(file.choices());
         RunTrail.Recorder trail = new RunTrail.Recorder();
@@ -65,7 +66,7 @@ public final class Replay {
         ScenarioRun.Outcome outcome = run.run(choices, file.moves(), all);
         List<String> differences = new ArrayList<>();
         choices.divergence()
-                .ifPresent(where -> differences.add("left the recording " + where
+                .ifPresent(where -> differences.add("the replay diverged from the recording " + where
                         + (watch.event < 0 ? "" : ", at event " + watch.event) + "; later choices are random"));
         if (choices.unused() > 0) {
             differences.add(choices.unused() + " of " + file.choices().size() + " recorded choices were not used");
@@ -80,17 +81,17 @@ public final class Replay {
             file.trail().ingredients(trail.trail()).ifPresent(differences::add);
         }
         if (!differences.isEmpty()) {
-            differences.add(likelyCause(file));
+            differences.add(describeLikelyCause(file));
         }
         return new Result(outcome, List.copyOf(differences));
     }
 
     /** Returns the possible reasons why a replay of this file diverged, the most likely first. */
-    public static String likelyCause(RunFile file) {
-        return likelyCause(file, RunFile.thisProgram(), RunFile.thisJava());
+    public static String describeLikelyCause(RunFile file) {
+        return describeLikelyCause(file, RunFile.thisProgram(), RunFile.thisJava());
     }
 
-    static String likelyCause(RunFile file, String version, String jdk) {
+    static String describeLikelyCause(RunFile file, String version, String jdk) {
         Scenario.Cluster cluster = file.scenario().cluster();
         boolean ownKernel = Algorithms.namesOwnKernel(cluster);
         boolean otherVersion = version != null && file.program() != null && !version.equals(file.program());
@@ -100,10 +101,10 @@ public final class Replay {
                     + " has changed since the recording, or is not deterministic (sim twin checks that)");
         }
         if (otherVersion) {
-            causes.add("Regente " + file.program() + " recorded it, and this is " + version);
+            causes.add("Regente " + file.program() + " recorded the run, and this is Regente " + version);
         }
         if (!jdk.equals(file.jdk())) {
-            causes.add("Java " + file.jdk() + " recorded it, and this is " + jdk);
+            causes.add("Java " + file.jdk() + " recorded the run, and this is Java " + jdk);
         }
         return "likely cause: " + String.join("; less likely: ", causes);
     }

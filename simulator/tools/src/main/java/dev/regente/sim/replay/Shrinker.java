@@ -38,20 +38,26 @@ import java.util.stream.Stream;
  * run.
  */
 public final class Shrinker {
-    /** Number of random runs to try after each removal, because the old choices seldom fail in the new scenario. */
+    /**
+     * The number of random runs to try after each simplification, because the old random choices seldom reproduce the
+     * failure in the new scenario.
+     */
     private static final int RANDOM_TRIES = 8;
     /** Number of random runs of the same scenario to try, to find one with fewer events. */
     private static final int MANY_RANDOM_TRIES = 60;
 
     /**
-     * The approximate number of fault times at which the shrinker tries to start the run with a leader already elected.
-     * Rounding may double it.
+     * The approximate number of start times that {@link #tryStartingWithLeader} tries. Because of rounding, it may try
+     * up to twice as many.
      */
     private static final int START_POINTS = 12;
 
     private static final long EXTRA_NANOS = 2_000_000_000L;
     private static final Pattern OUTSIDE = Pattern.compile("outside the assumptions: ([a-z-]+)");
-    /** Choices for which zero is no simpler than another number: identities of disks, and operations of clients. */
+    /**
+     * Matches the labels of random choices for which zero is no simpler than any other value: disk ids and client
+     * operations.
+     */
     private static final Pattern NEVER_SIMPLIFIED = Pattern.compile("node/[0-9]+/disk(/[0-9]+)?|workload/.*");
 
     private final SystemUnderTest system;
@@ -64,39 +70,44 @@ public final class Shrinker {
      */
     private boolean acceptsFindings;
 
-    private String outside;
+    private String brokenAssumption;
     private FailingRun best;
-    /** A cache of the numbers of unusual settings, by scenario without faults and expectations. */
-    private final Map<Scenario, Integer> nonDefaultSettingCounts =
-            new HashMap<>(); // never iterated: its order is undefined
+    /**
+     * Caches how many settings of a scenario differ from their simplest value. The key is the scenario without its
+     * faults and expectations.
+     */
+    private final Map<Scenario, Integer> nonDefaultSettingCounts = new HashMap<>(); // only used for lookups
 
     /**
      * The scenarios and seeds that were already tried. They are not retried, because the best run only gets smaller.
      */
-    private final Set<List<Object>> tried = new HashSet<>(); // never iterated: its order is undefined
+    private final Set<List<Object>> tried = new HashSet<>(); // only used for lookups
 
     private long tries;
     private boolean stopped;
 
-    /** A violating run: its choices by stream, the time of the violation, and whether only the run's end shows it. */
+    /**
+     * A run that violates the property.
+     *
+     * @param choices the values of its random choices, grouped by label
+     * @param atNanos the time of the violation
+     * @param atEnd true if the failure is an unmet expectation, which shows only at the end of the run
+     */
     private record FailingRun(
             Scenario scenario, Map<String, List<Long>> choices, Size size, long atNanos, boolean atEnd) {}
 
-    /** Creates a shrinker for a run, with the system of its scenario. */
+    /** Creates a shrinker that replays the run on the system that its scenario names. */
     public Shrinker(RunFile file) {
         this(SystemUnderTest.named(file.scenario().system()), file);
     }
 
-    /** Creates a shrinker for a run, with this system. */
+    /** Creates a shrinker that replays the run on the given system. */
     public Shrinker(SystemUnderTest system, RunFile file) {
         this.system = system;
         this.file = file;
     }
 
-    /**
-     * Sets the property that must stay violated or found; null for the default, see {@link #broken(String,
-     * ScenarioRun.Outcome)}.
-     */
+    /** Sets the property that the shrunk run must still violate. If it is null, {@link #chooseProperty} chooses one. */
     public Shrinker property(String name) {
         property = name;
         return this;
@@ -117,8 +128,8 @@ public final class Shrinker {
     /**
      * The progress of shrinking.
      *
-     * @param size of the smallest run so far
-     * @param best the smallest run so far, if it is a new one
+     * @param size the size of the smallest failing run so far
+     * @param best the smallest failing run, present only if the latest try found it
      */
     public record Progress(long tries, Size size, Optional<RunFile> best) {}
 
@@ -126,7 +137,7 @@ public final class Shrinker {
      * The result of shrinking.
      *
      * @param property the property that both runs violate
-     * @param complete whether everything was tried: shrinking again would change nothing
+     * @param complete true if every simplification was tried, so that shrinking again would change nothing
      */
     public record Result(RunFile shrunk, String property, Size before, Size after, long tries, boolean complete) {}
 
@@ -138,59 +149,61 @@ public final class Shrinker {
     public Result shrink() {
         file.requireNoMoves("shrinking");
         ScenarioRun.Outcome first = new ScenarioRun(system, file.scenario()).run(Choices.replay(file.choices()));
-        property = broken(property, first);
+        property = chooseProperty(property, first);
         acceptsFindings =
                 first.violations().stream().noneMatch(each -> each.property().equals(property));
-        outside = findViolation(first).map(Shrinker::brokenAssumption).orElse(null);
-        best = runIfBroken(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
-                .orElseThrow(() -> new IllegalArgumentException("in this run " + property
-                        + " is broken only after another property: " + String.join(", ", broken(first))));
+        brokenAssumption =
+                findViolation(first).map(Shrinker::findBrokenAssumption).orElse(null);
+        best = runAndMeasureFailure(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "in this run " + property + " is broken only after another property: "
+                                + String.join(", ", findViolatedProperties(first))));
         Size before = best.size();
         Size last;
         do {
             last = best.size();
             shrinkOnce();
         } while (best.size().compareTo(last) < 0);
-        RunFile shrunk = best.size().equals(before) ? file : bestRun();
+        RunFile shrunk = best.size().equals(before) ? file : recordBestRun();
         return new Result(shrunk, property, before, best.size(), tries, !stopped);
     }
 
     private void shrinkOnce() {
-        attempt(best.scenario().until(Math.max(1, best.atNanos())), allChoices(best.choices()));
-        attempt(() -> best.scenario().with(Expect.NOTHING));
+        tryCandidate(best.scenario().until(Math.max(1, best.atNanos())), toChoices(best.choices()));
+        tryCandidate(() -> best.scenario().with(Expect.NOTHING));
         List<NodeId> highestFirst = new ArrayList<>(best.scenario().cluster().ids());
-        Collections.reverse(
-                highestFirst); // The end of the list is removed first, which keeps the highest nodes, the usual
-        // leaders.
+        // The end of the list is removed first. Reversing it keeps the highest nodes, which are usually the leaders.
+        Collections.reverse(highestFirst);
         DeltaDebugging.minimize(
-                highestFirst, nodes -> attempt(() -> SimplerScenario.withNodes(best.scenario(), nodes)));
+                highestFirst, nodes -> tryCandidate(() -> SimplerScenario.withNodes(best.scenario(), nodes)));
         makeRandomFaultsExplicit();
-        startWithLeader();
+        tryStartingWithLeader();
         DeltaDebugging.minimize(
                 best.scenario().faults(),
-                faults -> attempt(() -> best.scenario().withFaults(faults)));
-        DeltaDebugging.minimize(SimplerScenario.SETTINGS, unusual -> attempt(() -> simplifySettingsExcept(unusual)));
-        attempt(best::scenario, MANY_RANDOM_TRIES);
+                faults -> tryCandidate(() -> best.scenario().withFaults(faults)));
+        DeltaDebugging.minimize(
+                SimplerScenario.SETTINGS, nonDefault -> tryCandidate(() -> simplifySettingsExcept(nonDefault)));
+        tryCandidate(best::scenario, MANY_RANDOM_TRIES);
         for (long part = 1; part <= 64; part *= 2) {
-            long by = firstFaultNanos() / part / 1_000_000 * 1_000_000;
-            attempt(() -> SimplerScenario.earlier(best.scenario(), by));
+            long by = findFirstFaultNanos() / part / 1_000_000 * 1_000_000;
+            tryCandidate(() -> SimplerScenario.shiftFaultsEarlier(best.scenario(), by));
         }
-        List<Choice> unusual = unusual(best.choices());
+        List<Choice> nonDefault = findNonZeroChoices(best.choices());
         Map<String, List<Long>> all = best.choices();
-        DeltaDebugging.minimize(unusual, some -> {
-            List<Choice> others = new ArrayList<>(unusual);
+        DeltaDebugging.minimize(nonDefault, some -> {
+            List<Choice> others = new ArrayList<>(nonDefault);
             others.removeAll(some);
-            return attempt(best.scenario(), choicesWithZeros(all, others));
+            return tryCandidate(best.scenario(), toChoicesWithZeros(all, others));
         });
     }
 
-    private Scenario simplifySettingsExcept(List<String> unusual) {
+    private Scenario simplifySettingsExcept(List<String> nonDefault) {
         List<String> simple = new ArrayList<>(SimplerScenario.SETTINGS);
-        simple.removeAll(unusual);
+        simple.removeAll(nonDefault);
         return SimplerScenario.with(best.scenario(), simple);
     }
 
-    private long firstFaultNanos() {
+    private long findFirstFaultNanos() {
         return best.scenario().faults().stream()
                 .mapToLong(Fault::atNanos)
                 .filter(at -> at > 0)
@@ -202,16 +215,17 @@ public final class Shrinker {
     private void makeRandomFaultsExplicit() {
         List<Fault> faults = new ArrayList<>(best.scenario().faults());
         if (faults.removeIf(Fault.Every.class::isInstance)) {
-            faults.addAll(new ScenarioRun(system, best.scenario()).randomFaults(allChoices(best.choices())));
-            attempt(() -> best.scenario().withFaults(faults));
+            faults.addAll(new ScenarioRun(system, best.scenario()).randomFaults(toChoices(best.choices())));
+            tryCandidate(() -> best.scenario().withFaults(faults));
         }
     }
 
     /**
-     * Starts the run with an agreed leader instead of an election, and leaves out the faults before that. Not for a
-     * user's own kernel: it may not support such a start, and no node would begin an election.
+     * Tries to start the run with a leader already in place, dropping the initial election and the earliest faults.
+     * This is skipped for user-written kernels, which may not support such a start, in which case no node would ever
+     * begin an election.
      */
-    private void startWithLeader() {
+    private void tryStartingWithLeader() {
         Scenario scenario = best.scenario();
         if (Algorithms.namesOwnKernel(scenario.cluster())
                 || !system.open(scenario).beginsAgreed()) {
@@ -226,7 +240,7 @@ public final class Shrinker {
             long begin = later.isEmpty() ? 0 : later.get(0).atNanos();
             for (NodeId leader : scenario.cluster().ids()) {
                 String setting = "cluster.initial-leader=" + leader.number();
-                kept |= attempt(() -> SimplerScenario.earlier(
+                kept |= tryCandidate(() -> SimplerScenario.shiftFaultsEarlier(
                         SimplerScenario.with(scenario.withFaults(later), List.of(setting)), begin));
             }
         }
@@ -234,33 +248,43 @@ public final class Shrinker {
 
     // ------------------------------------------------------------------ tries
 
-    /** Tries a scenario with the choices of the best run, with the simplest ones, and with random ones. */
-    private boolean attempt(Supplier<Scenario> made) {
-        return attempt(made, RANDOM_TRIES);
+    /**
+     * Tries a scenario with the best run's random choices, then with the simplest choices, then with new random ones.
+     * Returns true if one of these runs became the new best run.
+     */
+    private boolean tryCandidate(Supplier<Scenario> candidate) {
+        return tryCandidate(candidate, RANDOM_TRIES);
     }
 
-    private boolean attempt(Supplier<Scenario> made, int draws) {
+    private boolean tryCandidate(Supplier<Scenario> candidate, int randomTries) {
         Scenario scenario;
         try {
-            scenario = withExtraTime(made.get());
+            scenario = withExtraTime(candidate.get());
         } catch (ScenarioException | IllegalArgumentException e) {
-            return false; // not valid: it names a node that was left out, for example
+            // The simplified scenario is invalid, for example because it names a node that was removed.
+            return false;
         }
-        boolean kept = attempt(scenario, allChoices(best.choices()))
-                || (tried.add(List.of(scenario, 0)) && attempt(scenario, simplestChoices(best.choices())));
-        for (int seed = 1; seed <= draws && !kept; seed++) {
-            kept = tried.add(List.of(scenario, seed)) && attempt(scenario, Choices.seeded(seed));
+        boolean kept = tryCandidate(scenario, toChoices(best.choices()))
+                || (tried.add(List.of(scenario, 0)) && tryCandidate(scenario, toSimplestChoices(best.choices())));
+        for (int seed = 1; seed <= randomTries && !kept; seed++) {
+            kept = tried.add(List.of(scenario, seed)) && tryCandidate(scenario, Choices.seeded(seed));
         }
         return kept;
     }
 
-    /** Prolongs a scenario: the best run ends at its violation, and a simpler run may violate the property later. */
+    /**
+     * Extends the duration of a scenario. The best run ends at its violation, but a simpler run may need longer to
+     * violate the property.
+     */
     private Scenario withExtraTime(Scenario scenario) {
         return best.atEnd() ? scenario : scenario.until(Math.max(scenario.untilNanos(), best.atNanos() + EXTRA_NANOS));
     }
 
-    /** Runs a scenario; if it violates the same property and is smaller, it becomes the best run. */
-    private boolean attempt(Scenario scenario, Choices choices) {
+    /**
+     * Runs a scenario. If the run violates the same property and is smaller than the best run, it becomes the best run
+     * and the method returns true.
+     */
+    private boolean tryCandidate(Scenario scenario, Choices choices) {
         stopped |= !mayContinue.getAsBoolean();
         if (stopped) {
             return false;
@@ -268,30 +292,32 @@ public final class Shrinker {
         tries++;
         Optional<FailingRun> smaller;
         try {
-            smaller = runIfBroken(scenario, choices, 2 * best.size().events() + 1_000)
+            smaller = runAndMeasureFailure(scenario, choices, 2 * best.size().events() + 1_000)
                     .filter(each -> each.size().compareTo(best.size()) < 0);
         } catch (ScenarioException | IllegalArgumentException e) {
-            return false; // the system does not support this scenario
+            // The system under test does not support the simplified scenario.
+            return false;
         }
         smaller.ifPresent(each -> best = each);
-        listener.accept(new Progress(tries, best.size(), smaller.map(each -> bestRun())));
+        listener.accept(new Progress(tries, best.size(), smaller.map(each -> recordBestRun())));
         return smaller.isPresent();
     }
 
-    private Optional<FailingRun> runIfBroken(Scenario scenario, Choices choices, long mostEvents) {
+    private Optional<FailingRun> runAndMeasureFailure(Scenario scenario, Choices choices, long mostEvents) {
         ScenarioRun run = new ScenarioRun(system, scenario);
         ScenarioRun.Outcome outcome = run.run(choices, List.of(), mostEvents);
         Optional<Violation> found = findViolation(outcome);
         boolean unmet = outcome.violations().isEmpty()
                 && outcome.expectations().stream()
                         .anyMatch(each -> !each.held() && each.text().equals(property));
-        // an expectation may be about a later moment, which a shorter run does not reach
+        // An unmet expectation counts only in a run of the original length, because a shorter run may end before the
+        // moment that the expectation is about.
         if (found.isEmpty()
                 && (!unmet || scenario.untilNanos() != file.scenario().untilNanos())) {
             return Optional.empty();
         }
-        Map<String, List<Long>> made = byStream(outcome.choices().recording());
-        CausalHistory.HistorySize story = CausalHistory.measure(run, allChoices(made), found);
+        Map<String, List<Long>> candidate = groupByStream(outcome.choices().recording());
+        CausalHistory.HistorySize story = CausalHistory.measure(run, toChoices(candidate), found);
         int faults = scenario.faults().stream()
                 .mapToInt(fault -> fault instanceof Fault.Every ? Size.RANDOM_FAULT_WEIGHT : 1)
                 .sum();
@@ -299,27 +325,28 @@ public final class Shrinker {
                 scenario.cluster().ids().size(),
                 faults,
                 nonDefaultSettingCounts.computeIfAbsent(
-                        scenario.with(Expect.NOTHING).withFaults(List.of()).until(1), SimplerScenario::unusualSettings),
+                        scenario.with(Expect.NOTHING).withFaults(List.of()).until(1),
+                        SimplerScenario::countNonDefaultSettings),
                 story.steps(),
-                unusual(made).size(),
+                findNonZeroChoices(candidate).size(),
                 outcome.events(),
                 story.past(),
                 scenario.untilNanos());
         long atNanos = found.map(Violation::atNanos).orElse(scenario.untilNanos());
-        return Optional.of(new FailingRun(scenario, made, size, atNanos, found.isEmpty()));
+        return Optional.of(new FailingRun(scenario, candidate, size, atNanos, found.isEmpty()));
     }
 
-    private RunFile bestRun() {
+    private RunFile recordBestRun() {
         ScenarioRun run = new ScenarioRun(system, best.scenario());
-        return RunFile.of(run, run.run(allChoices(best.choices())));
+        return RunFile.of(run, run.run(toChoices(best.choices())));
     }
 
     // ------------------------------------------------------------------ choices
 
-    /** A choice that does not have its simplest value, by its index in its stream. */
+    /** Identifies a random choice by its label ({@code stream}) and its index among the choices with that label. */
     private record Choice(String stream, int place) {}
 
-    private static Map<String, List<Long>> byStream(Choices.Recording recording) {
+    private static Map<String, List<Long>> groupByStream(Choices.Recording recording) {
         List<String> labels = recording.labels();
         Map<String, List<Long>> streams = new TreeMap<>();
         for (int i = 0; i < recording.size(); i++) {
@@ -329,28 +356,31 @@ public final class Shrinker {
         return streams;
     }
 
-    private static List<Choice> unusual(Map<String, List<Long>> streams) {
-        List<Choice> unusual = new ArrayList<>();
+    private static List<Choice> findNonZeroChoices(Map<String, List<Long>> streams) {
+        List<Choice> nonDefault = new ArrayList<>();
         streams.forEach((stream, numbers) -> {
             for (int i = 0; i < numbers.size(); i++) {
                 if (numbers.get(i) != 0 && !NEVER_SIMPLIFIED.matcher(stream).matches()) {
-                    unusual.add(new Choice(stream, i));
+                    nonDefault.add(new Choice(stream, i));
                 }
             }
         });
-        return unusual;
+        return nonDefault;
     }
 
-    private static Choices allChoices(Map<String, List<Long>> streams) {
-        return choicesWithZeros(streams, List.of());
+    private static Choices toChoices(Map<String, List<Long>> streams) {
+        return toChoicesWithZeros(streams, List.of());
     }
 
-    private static Choices simplestChoices(Map<String, List<Long>> streams) {
-        return choicesWithZeros(streams, unusual(streams));
+    private static Choices toSimplestChoices(Map<String, List<Long>> streams) {
+        return toChoicesWithZeros(streams, findNonZeroChoices(streams));
     }
 
-    /** Returns the choices of these streams, with zero in the given places. */
-    private static Choices choicesWithZeros(Map<String, List<Long>> streams, List<Choice> zeros) {
+    /**
+     * Creates choices that replay the given values, except that those listed in {@code zeros} are set to zero, the
+     * simplest value.
+     */
+    private static Choices toChoicesWithZeros(Map<String, List<Long>> streams, List<Choice> zeros) {
         Map<String, long[]> offsets = new TreeMap<>();
         streams.forEach((stream, numbers) ->
                 offsets.put(stream, numbers.stream().mapToLong(Long::longValue).toArray()));
@@ -360,35 +390,40 @@ public final class Shrinker {
 
     // ------------------------------------------------------------------ violations
 
-    /** Returns the properties and expectations that a run breaks; without any, the properties among its findings. */
-    public static List<String> broken(ScenarioRun.Outcome outcome) {
+    /**
+     * Returns the properties and expectations that a run violates. If there are none, returns the properties of its
+     * findings (violations outside the algorithm's assumptions).
+     */
+    public static List<String> findViolatedProperties(ScenarioRun.Outcome outcome) {
         if (outcome.held()) {
-            return properties(outcome.findings());
+            return listPropertyNames(outcome.findings());
         }
         List<String> missed = outcome.expectations().stream()
                 .filter(each -> !each.held())
                 .map(Expectations.Result::text)
                 .toList();
-        return Stream.concat(properties(outcome.violations()).stream(), missed.stream())
+        return Stream.concat(listPropertyNames(outcome.violations()).stream(), missed.stream())
                 .distinct()
                 .toList();
     }
 
-    private static List<String> properties(List<Violation> violations) {
+    private static List<String> listPropertyNames(List<Violation> violations) {
         return violations.stream().map(Violation::property).distinct().toList();
     }
 
     /**
-     * Returns the wanted property, or by default the first property or expectation that a run breaks, or else the only
-     * one among its findings.
+     * Chooses the property to examine. This is {@code wanted} if it is given. Otherwise it is the first property or
+     * expectation that the run violates or, if the run has only findings, the property of those findings.
      *
-     * @param wanted null for the default
-     * @throws IllegalArgumentException if the run does not break it, or there is a choice among several findings
+     * @param wanted the property that the user named, or null to choose one
+     * @throws IllegalArgumentException if the run does not violate {@code wanted}, violates nothing, or has findings
+     *     for several properties among which the user must choose
      */
-    public static String broken(String wanted, ScenarioRun.Outcome outcome) {
-        List<String> broken = broken(outcome);
+    public static String chooseProperty(String wanted, ScenarioRun.Outcome outcome) {
+        List<String> broken = findViolatedProperties(outcome);
         if (wanted != null) {
-            if (!broken.contains(wanted) && !properties(outcome.findings()).contains(wanted)) {
+            if (!broken.contains(wanted)
+                    && !listPropertyNames(outcome.findings()).contains(wanted)) {
                 throw new IllegalArgumentException("in this run " + wanted + " is not broken; "
                         + (broken.isEmpty() ? "no property is" : "broken properties: " + String.join(", ", broken)));
             }
@@ -404,7 +439,10 @@ public final class Shrinker {
         return broken.get(0);
     }
 
-    /** Returns the violation of the property, or a finding outside the same assumption as in the original run. */
+    /**
+     * Returns the run's violation of the property. If the original failure was a finding, also accepts a finding for
+     * which the same assumption of the algorithm was broken.
+     */
     private Optional<Violation> findViolation(ScenarioRun.Outcome outcome) {
         if (!outcome.violations().isEmpty()
                 && outcome.violations().get(0).property().equals(property)) {
@@ -413,11 +451,11 @@ public final class Shrinker {
         return outcome.findings().stream()
                 .filter(each -> acceptsFindings
                         && each.property().equals(property)
-                        && (outside == null || outside.equals(brokenAssumption(each))))
+                        && (brokenAssumption == null || brokenAssumption.equals(findBrokenAssumption(each))))
                 .findFirst();
     }
 
-    private static String brokenAssumption(Violation finding) {
+    private static String findBrokenAssumption(Violation finding) {
         Matcher named = OUTSIDE.matcher(finding.toString());
         return named.find() ? named.group(1) : "";
     }

@@ -11,7 +11,10 @@ public final class StopCondition {
 
     private StopCondition() {}
 
-    /** Returns a condition on the current event: {@code 3.5s}, {@code 812}, {@code term=4} or {@code violation}. */
+    /**
+     * Parses a stopping point into a condition on the current event. The text is a time ({@code 3.5s}), an event number
+     * ({@code 812}), a term ({@code term=4}) or the word {@code violation}.
+     */
     public static Predicate<Stepper> parse(String text) {
         if (text.equals("violation")) {
             return run -> !run.broken().isEmpty();

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Minimizes a failing input by delta debugging: tries to remove all of it, then halves, quarters and so on down to
- * single parts, as long as the rest still fails (A. Zeller and R. Hildebrandt, "Simplifying and isolating
+ * Minimizes a failing input by delta debugging. It tries to remove the whole input, then each half, each quarter and so
+ * on down to single elements, as long as the rest still fails (A. Zeller and R. Hildebrandt, "Simplifying and isolating
  * failure-inducing input", 2002).
  */
 public final class DeltaDebugging {
     private DeltaDebugging() {}
 
     /**
-     * Returns a list that still fails, and from which no single part can be left out.
+     * Returns a sublist of {@code parts} that still fails, and that would no longer fail if any single element were
+     * removed.
      *
-     * @param fails whether these parts still fail
+     * @param fails tests whether a list of elements still causes the failure
      */
     public static <T> List<T> minimize(List<T> parts, Predicate<List<T>> fails) {
         if (parts.isEmpty() || fails.test(List.of())) {
@@ -26,7 +27,7 @@ public final class DeltaDebugging {
         do {
             before = left.size();
             for (int size = Integer.highestOneBit(before) / 2; size >= 1; size /= 2) {
-                // from the end, because late parts depend on earlier ones
+                // Remove from the end first, because later elements depend on earlier ones.
                 for (int end = left.size(); end > 0; end = Math.min(left.size(), end - size)) {
                     List<T> rest = new ArrayList<>(left.subList(0, Math.max(0, end - size)));
                     rest.addAll(left.subList(end, left.size()));

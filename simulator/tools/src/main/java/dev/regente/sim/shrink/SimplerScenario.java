@@ -11,7 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Simplifies scenarios. Throws {@code ScenarioException} if the simpler scenario is not valid. */
+/**
+ * Creates simpler variants of a scenario, which the shrinker tries when it minimizes a failing run. The methods throw
+ * {@code ScenarioException} if the variant is not a valid scenario.
+ */
 public final class SimplerScenario {
     /** The simplest value of each setting, in the form of {@code sim run --set}. */
     public static final List<String> SETTINGS = List.of(
@@ -41,7 +44,7 @@ public final class SimplerScenario {
     }
 
     /** Returns the number of settings that do not have their simplest value. */
-    public static int unusualSettings(Scenario scenario) {
+    public static int countNonDefaultSettings(Scenario scenario) {
         return (int) SETTINGS.stream()
                 .filter(setting -> !with(scenario, List.of(setting)).equals(scenario))
                 .count();
@@ -80,7 +83,7 @@ public final class SimplerScenario {
     }
 
     /** Returns the scenario with all timed faults earlier by {@code byNanos}, but not before time zero. */
-    public static Scenario earlier(Scenario scenario, long byNanos) {
+    public static Scenario shiftFaultsEarlier(Scenario scenario, long byNanos) {
         List<String> moments = new ArrayList<>();
         for (int i = 0; i < scenario.faults().size(); i++) {
             long at = scenario.faults().get(i).atNanos();

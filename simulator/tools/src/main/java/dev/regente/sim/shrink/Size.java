@@ -7,18 +7,23 @@ import java.util.Locale;
  * The size of a failing run, which the shrinker minimizes. Sizes are compared component by component, in order; {@code
  * past} is ignored.
  *
- * @param nodes in the cluster
- * @param faults in the scenario; a random one counts as a thousand
- * @param settings of the scenario that do not have their simplest value
- * @param steps in the explanation of the violation
- * @param unusual choices that do not have their simplest value, such as a lost message
- * @param events of the run
- * @param past the events that happened before the violation (in the sense of Lamport)
+ * @param nodes the number of nodes in the cluster
+ * @param faults the number of faults in the scenario, where each rule for random faults counts as {@link
+ *     #RANDOM_FAULT_WEIGHT}
+ * @param settings the number of scenario settings that do not have their simplest value
+ * @param steps the number of sentences in the explanation of the violation
+ * @param unusual the number of random choices that do not have their simplest value, such as the choice to lose a
+ *     message
+ * @param events the number of events in the run
+ * @param past the number of events that causally precede the violation (Lamport's happened-before relation)
  * @param untilNanos the length of the run
  */
 public record Size(int nodes, int faults, int settings, int steps, int unusual, long events, int past, long untilNanos)
         implements Comparable<Size> {
-    /** The weight of a random fault. */
+    /**
+     * How many explicit faults a rule for random faults counts as. It is large, so that the shrinker prefers explicit
+     * faults.
+     */
     public static final int RANDOM_FAULT_WEIGHT = 1_000;
 
     private static final Comparator<Size> ORDER = Comparator.comparingInt(Size::nodes)
@@ -40,23 +45,23 @@ public record Size(int nodes, int faults, int settings, int steps, int unusual, 
         return String.format(
                 Locale.ROOT,
                 "%s, %s%s, %s, %s of %d events of which %d led to it, %.3f s",
-                count(nodes, "node"),
-                count(faults % RANDOM_FAULT_WEIGHT, "fault"),
+                pluralize(nodes, "node"),
+                pluralize(faults % RANDOM_FAULT_WEIGHT, "fault"),
                 chance == 0 ? "" : " and " + chance + " by chance",
-                count(unusual, "unusual choice"),
-                count(steps, "step"),
+                pluralize(unusual, "unusual choice"),
+                pluralize(steps, "step"),
                 events,
                 past,
                 untilNanos / 1e9);
     }
 
-    /** Returns only the nodes and the faults. */
-    public String brief() {
-        return count(nodes, "node") + ", "
-                + count(faults % RANDOM_FAULT_WEIGHT + faults / RANDOM_FAULT_WEIGHT, "fault");
+    /** Formats only the numbers of nodes and faults, such as "3 nodes, 1 fault". */
+    public String toShortString() {
+        return pluralize(nodes, "node") + ", "
+                + pluralize(faults % RANDOM_FAULT_WEIGHT + faults / RANDOM_FAULT_WEIGHT, "fault");
     }
 
-    private static String count(int number, String what) {
+    private static String pluralize(int number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }
 }

@@ -1,2 +1,5 @@
-/** Delta debugging, and simpler scenarios. */
+/**
+ * The building blocks for shrinking a failing run: delta debugging, simplifications of scenarios, and a measure of a
+ * run's size.
+ */
 package dev.regente.sim.shrink;

@@ -11,11 +11,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /**
- * Maps the values of one sweep axis to positions on a chart. Values with a common unit become numbers in that unit;
- * other values are treated as categories and numbered from 1.
+ * Maps the values of one varied parameter of a sweep to positions on a chart axis. Values with a common unit become
+ * numbers in that unit. Other values are treated as categories and numbered from 1.
  *
  * @param name the key of the setting
- * @param unit the unit of all values; {@code NONE} for names
+ * @param unit the unit of all values; {@code NONE} for plain numbers and categories
  * @param places the position of each value
  * @param names the categories at the positions 1, 2, ...; empty if the values are numbers
  */
@@ -26,13 +26,13 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
 
     /** The units of settings. */
     public enum Unit {
-        /** A number without a unit, or a name. */
+        /** A number without a unit, or a category. */
         NONE("", "", text -> new BigDecimal(text).doubleValue()),
         /** A duration. */
         MILLIS(" (ms)", "Millis", text -> Units.nanos(text) / NANOS_PER_MILLI),
-        /** A share. */
+        /** A percentage. */
         PERCENT(" (%)", "Percent", text -> Units.ppb(text) / PPB_PER_PERCENT),
-        /** A rate. */
+        /** A rate per second. */
         PER_SECOND(" (1/s)", "PerSecond", text -> new BigDecimal(text.replaceFirst("/s$", "")).doubleValue());
 
         private final String label;
@@ -59,7 +59,7 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
                 values.forEach(value -> places.put(value, unit.read.applyAsDouble(value)));
                 return new Axis(name, unit, places, List.of());
             } catch (IllegalArgumentException e) {
-                // a value has another unit
+                // At least one value is not in this unit, so try the next unit.
             }
         }
         Map<String, Double> places = new LinkedHashMap<>();
@@ -67,21 +67,24 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
         return new Axis(name, Unit.NONE, places, List.copyOf(places.keySet()));
     }
 
-    /** The label of the axis in a chart, with its unit. */
-    String label() {
-        return words(name) + unit.label;
+    /** Returns the label of the axis in a chart, with its unit. */
+    String formatLabel() {
+        return splitIntoWords(name) + unit.label;
     }
 
-    /** Returns the label for a metric, whose name may end in its unit: {@code time to elect (ms)}. */
-    static String ofMetric(String metric) {
+    /**
+     * Returns the chart label for a metric. A unit at the end of the name is moved into parentheses, so {@code
+     * electedAtMillis} becomes {@code elected at (ms)}.
+     */
+    static String formatMetricLabel(String metric) {
         String suffix = Unit.MILLIS.suffix;
         return metric.endsWith(suffix)
-                ? words(metric.substring(0, metric.length() - suffix.length())) + Unit.MILLIS.label
-                : words(metric);
+                ? splitIntoWords(metric.substring(0, metric.length() - suffix.length())) + Unit.MILLIS.label
+                : splitIntoWords(metric);
     }
 
     /** Splits a name like {@code electionMessages.sent} into words. */
-    private static String words(String name) {
+    private static String splitIntoWords(String name) {
         return CAPITAL.matcher(name.replace('.', ' '))
                 .replaceAll(capital -> " " + capital.group().toLowerCase(Locale.ROOT));
     }

@@ -8,29 +8,29 @@ package dev.regente.sim.stats;
  */
 public record Interval(double estimate, double low, double high) {
 
-    /** Whether this value is in the interval, with a tolerance of one part in a billion. */
+    /** Returns true if the value is in the interval, with a tolerance of one part in a billion. */
     public boolean contains(double value) {
-        double slack = slack(value);
+        double slack = computeTolerance(value);
         return value >= low - slack && value <= high + slack;
     }
 
-    private static double slack(double value) {
+    private static double computeTolerance(double value) {
         return 1e-9 * Math.max(1, Math.abs(value));
     }
 
-    /** Whether the ends differ by more than the errors of the arithmetic. */
+    /** Returns true if the two ends differ by more than floating-point rounding errors. */
     private boolean hasWidth() {
-        return high - low > slack(estimate);
+        return high - low > computeTolerance(estimate);
     }
 
-    /** Half the width of the interval. */
+    /** Returns half the width of the interval. */
     public double halfWidth() {
         return (high - low) / 2;
     }
 
     /**
-     * Returns a text like {@code 12.34 [12.1, 12.6]}, with as many digits as the width of the interval justifies; a
-     * hyphen without an estimate.
+     * Formats the interval like {@code 12.34 [12.1, 12.6]}, with as many digits as its width justifies. Returns a
+     * hyphen if the estimate is NaN.
      */
     @Override
     public String toString() {
@@ -38,18 +38,18 @@ public record Interval(double estimate, double low, double high) {
             return "-";
         }
         if (!hasWidth()) {
-            return Numbers.plain(estimate);
+            return Numbers.formatPlain(estimate);
         }
         return format(estimate) + " [" + format(low) + ", " + format(high) + "]";
     }
 
     /** Formats a number with as many digits as the width of the interval justifies. */
     private String format(double value) {
-        return Numbers.fixed(value, decimals());
+        return Numbers.formatFixed(value, countSignificantDecimals());
     }
 
-    /** The number of decimal places that the width of the interval justifies; -1 if it has no width. */
-    int decimals() {
+    /** Returns the number of decimal places that the width of the interval justifies, or -1 if the width is zero. */
+    int countSignificantDecimals() {
         return hasWidth() ? Math.min(12, Math.max(0, 2 - (int) Math.floor(Math.log10(high - low)))) : -1;
     }
 }

@@ -5,12 +5,15 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.Locale;
 
-/** Formats numbers. */
+/** Formats numbers for tables and charts, independently of the locale. */
 public final class Numbers {
     private Numbers() {}
 
-    /** Formats with eight significant digits, without trailing zeros and exponent; {@code -} for NaN and infinity. */
-    public static String plain(double value) {
+    /**
+     * Formats a number with eight significant digits, without trailing zeros or an exponent. Returns {@code -} for NaN
+     * and infinity.
+     */
+    public static String formatPlain(double value) {
         if (Double.isNaN(value) || Double.isInfinite(value)) {
             return "-";
         }
@@ -18,10 +21,13 @@ public final class Numbers {
         return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
     }
 
-    /** Formats with this many decimal places; as {@link #plain} if they are negative or the value is not finite. */
-    static String fixed(double value, int decimals) {
+    /**
+     * Formats a number with the given number of decimal places. Falls back to {@link #formatPlain} if {@code decimals}
+     * is negative or the number is not finite.
+     */
+    static String formatFixed(double value, int decimals) {
         return decimals < 0 || !Double.isFinite(value)
-                ? plain(value)
+                ? formatPlain(value)
                 : String.format(Locale.ROOT, "%." + decimals + "f", value);
     }
 }

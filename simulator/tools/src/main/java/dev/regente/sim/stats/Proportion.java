@@ -17,7 +17,10 @@ public record Proportion(long hits, long of) {
         }
     }
 
-    /** The share with its 95 % Wilson interval, which is also valid for few trials and for shares near 0 and 1. */
+    /**
+     * Returns the proportion with its 95 % Wilson confidence interval, which is valid even for few trials and for
+     * proportions near 0 or 1.
+     */
     public Interval interval() {
         if (of == 0) {
             return new Interval(Double.NaN, 0, 1);

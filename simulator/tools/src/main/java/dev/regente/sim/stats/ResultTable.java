@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** A table that can be written as CSV, JSON Lines, Markdown or LaTeX. Values are texts, integers, fractions or null. */
+/**
+ * A table that can be written as CSV, JSON Lines, Markdown or LaTeX. Cells hold strings, integers, floating-point
+ * numbers or null.
+ */
 public final class ResultTable {
     private static final Pattern FORMULA = Pattern.compile("\\s*+[=+\\-@]|[\\t\\r]");
     private static final Pattern NUMBER = Pattern.compile("[-+]([0-9.]++([eE][-+]?[0-9]++)?%?|Infinity)?");
@@ -24,9 +27,9 @@ public final class ResultTable {
     /**
      * Adds a row.
      *
-     * @throws IllegalArgumentException if the number of values is not that of the columns
+     * @throws IllegalArgumentException if the number of values differs from the number of columns
      */
-    public ResultTable row(Object... values) {
+    public ResultTable addRow(Object... values) {
         if (values.length != columns.size()) {
             throw new IllegalArgumentException(values.length + " values for the columns " + columns);
         }
@@ -34,7 +37,10 @@ public final class ResultTable {
         return this;
     }
 
-    /** Returns the table with one more column, which has this value in every row; unchanged if the value is null. */
+    /**
+     * Returns a copy with one more column, which has the given value in every row. Returns this table if the value is
+     * null.
+     */
     public ResultTable withColumn(String name, String value) {
         if (value == null) {
             return this;
@@ -50,32 +56,34 @@ public final class ResultTable {
         return table;
     }
 
-    /** The number of rows. */
+    /** Returns the number of rows. */
     public int size() {
         return rows.size();
     }
 
-    private static String text(Object value) {
+    private static String formatCell(Object value) {
         if (value == null) {
             return "";
         }
-        return value instanceof Double number ? Numbers.plain(number) : value.toString();
+        return value instanceof Double number ? Numbers.formatPlain(number) : value.toString();
     }
 
     /** Returns CSV (RFC 4180) with a header; lines end in a line feed. */
-    public String csv() {
-        return csv(columns) + rows.stream().map(ResultTable::csv).collect(Collectors.joining());
+    public String toCsv() {
+        return formatCsvLine(columns)
+                + rows.stream().map(ResultTable::formatCsvLine).collect(Collectors.joining());
     }
 
     /**
-     * Returns one line of CSV, with its line feed. Text that a spreadsheet would take for a formula gets an apostrophe.
+     * Formats one line of CSV, including its line feed. Text that a spreadsheet would interpret as a formula is
+     * prefixed with an apostrophe.
      */
-    public static String csv(List<?> values) {
-        return values.stream().map(ResultTable::quoted).collect(Collectors.joining(",", "", "\n"));
+    public static String formatCsvLine(List<?> values) {
+        return values.stream().map(ResultTable::escapeCsvCell).collect(Collectors.joining(",", "", "\n"));
     }
 
-    private static String quoted(Object value) {
-        String text = text(value);
+    private static String escapeCsvCell(Object value) {
+        String text = formatCell(value);
         if (FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches()) {
             text = "'" + text;
         }
@@ -84,7 +92,7 @@ public final class ResultTable {
     }
 
     /** Returns one JSON object per row, each on a line. */
-    public String jsonLines() {
+    public String toJsonLines() {
         StringBuilder out = new StringBuilder();
         for (List<Object> row : rows) {
             ObjectNode object = JsonNodeFactory.instance.objectNode();
@@ -96,16 +104,20 @@ public final class ResultTable {
         return out.toString();
     }
 
-    /** Returns a LaTeX table, which needs no package. Its first column is text. */
-    public String latex() {
-        return "\\begin{tabular}{l" + "r".repeat(columns.size() - 1) + "}\n\\hline\n" + latex(columns) + "\\hline\n"
-                + rows.stream().map(ResultTable::latex).collect(Collectors.joining())
+    /**
+     * Returns a LaTeX table that needs no additional package. The first column is left-aligned, and the others are
+     * right-aligned.
+     */
+    public String toLatex() {
+        return "\\begin{tabular}{l" + "r".repeat(columns.size() - 1) + "}\n\\hline\n" + formatLatexRow(columns)
+                + "\\hline\n"
+                + rows.stream().map(ResultTable::formatLatexRow).collect(Collectors.joining())
                 + "\\hline\n\\end{tabular}\n";
     }
 
-    private static String latex(List<?> values) {
+    private static String formatLatexRow(List<?> values) {
         return values.stream()
-                .map(value -> text(value)
+                .map(value -> formatCell(value)
                         .replace("\\", "\\textbackslash ")
                         .replaceAll("[{}$&#_%]", "\\\\$0")
                         .replaceAll("[~^]", "\\\\$0{}"))
@@ -113,16 +125,16 @@ public final class ResultTable {
     }
 
     /** Returns a Markdown table. */
-    public String markdown() {
-        return markdown(columns)
+    public String toMarkdown() {
+        return formatMarkdownRow(columns)
                 + "|---".repeat(columns.size())
                 + "|\n"
-                + rows.stream().map(ResultTable::markdown).collect(Collectors.joining());
+                + rows.stream().map(ResultTable::formatMarkdownRow).collect(Collectors.joining());
     }
 
-    private static String markdown(List<?> values) {
+    private static String formatMarkdownRow(List<?> values) {
         return values.stream()
-                .map(value -> text(value).replace("|", "\\|"))
+                .map(value -> formatCell(value).replace("|", "\\|"))
                 .collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }

@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** The result of a run as plain values, for {@code sim run --json} and the rows of a sweep. */
+/**
+ * Converts the result of a run to maps, lists and numbers, which are written as JSON by {@code sim run --json} and by
+ * sweeps.
+ */
 public final class RunReport {
     /** Keys that every report has; the value is null if the run did not measure it. */
     private static final List<String> MEASURED = List.of(
@@ -49,23 +52,24 @@ public final class RunReport {
         outcome.traffic()
                 .byType()
                 .forEach((type, count) -> messages.put(
-                        type, entry("sent", count.sent(), "delivered", count.delivered(), "dropped", count.dropped())));
+                        type,
+                        createMap("sent", count.sent(), "delivered", count.delivered(), "dropped", count.dropped())));
         report.put("messages", messages);
-        report.put("electionMessages", counts(outcome, Purpose.ELECTION, Purpose.ANNOUNCE));
-        report.put("announceMessages", counts(outcome, Purpose.ANNOUNCE));
+        report.put("electionMessages", countSentAndDelivered(outcome, Purpose.ELECTION, Purpose.ANNOUNCE));
+        report.put("announceMessages", countSentAndDelivered(outcome, Purpose.ANNOUNCE));
         MEASURED.forEach(key -> report.put(key, null));
         report.putAll(outcome.report());
-        report.put("violations", violations(outcome.violations()));
-        report.put("findings", violations(outcome.findings()));
+        report.put("violations", toViolationMaps(outcome.violations()));
+        report.put("findings", toViolationMaps(outcome.findings()));
         report.put(
                 "expectations",
                 outcome.expectations().stream()
-                        .map(each -> entry("text", each.text(), "held", each.held()))
+                        .map(each -> createMap("text", each.text(), "held", each.held()))
                         .toList());
         report.put(
                 "missedFaults",
                 outcome.missedFaults().stream()
-                        .map(each -> entry("fault", each.fault().text(), "why", each.why()))
+                        .map(each -> createMap("fault", each.fault().text(), "why", each.why()))
                         .toList());
         report.put("fingerprint", outcome.fingerprint().toString());
         String version = RunFile.thisProgram();
@@ -76,7 +80,7 @@ public final class RunReport {
     }
 
     /** Creates a map from alternating keys and values, in this order. */
-    private static Map<String, Object> entry(Object... keysAndValues) {
+    private static Map<String, Object> createMap(Object... keysAndValues) {
         Map<String, Object> entry = new LinkedHashMap<>();
         for (int i = 0; i < keysAndValues.length; i += 2) {
             entry.put((String) keysAndValues[i], keysAndValues[i + 1]);
@@ -84,23 +88,25 @@ public final class RunReport {
         return entry;
     }
 
-    private static Map<String, Object> counts(ScenarioRun.Outcome outcome, Purpose... purposes) {
-        return entry(
+    private static Map<String, Object> countSentAndDelivered(ScenarioRun.Outcome outcome, Purpose... purposes) {
+        return createMap(
                 "sent", count(outcome, Traffic.Count::sent, purposes),
                 "delivered", count(outcome, Traffic.Count::delivered, purposes));
     }
 
-    /** Counts the messages with these purposes; {@code what} selects those sent or those delivered. */
-    public static long count(ScenarioRun.Outcome outcome, ToLongFunction<Traffic.Count> what, Purpose... purposes) {
+    /**
+     * Counts the messages with these purposes; {@code counter} selects whether sent or delivered messages are counted.
+     */
+    public static long count(ScenarioRun.Outcome outcome, ToLongFunction<Traffic.Count> counter, Purpose... purposes) {
         return outcome.traffic().byType().entrySet().stream()
                 .filter(type -> List.of(purposes).contains(outcome.purposes().get(type.getKey())))
-                .mapToLong(type -> what.applyAsLong(type.getValue()))
+                .mapToLong(type -> counter.applyAsLong(type.getValue()))
                 .sum();
     }
 
-    private static List<Map<String, Object>> violations(List<Violation> violations) {
+    private static List<Map<String, Object>> toViolationMaps(List<Violation> violations) {
         return violations.stream()
-                .map(each -> entry(
+                .map(each -> createMap(
                         "property",
                         each.property(),
                         "atMillis",
@@ -112,14 +118,17 @@ public final class RunReport {
                 .toList();
     }
 
-    /** Returns the metrics of a report: numbers, sizes of lists, 1 for true and 0 for false; nested keys have dots. */
-    public static Map<String, Double> metrics(Map<?, ?> report) {
+    /**
+     * Extracts the numeric metrics from a report. A list counts as its size, and a boolean as 1 or 0. The keys of
+     * nested maps are joined with dots.
+     */
+    public static Map<String, Double> extractMetrics(Map<?, ?> report) {
         Map<String, Double> metrics = new TreeMap<>();
-        collect("", report, metrics);
+        collectMetrics("", report, metrics);
         return metrics;
     }
 
-    private static void collect(String prefix, Map<?, ?> values, Map<String, Double> metrics) {
+    private static void collectMetrics(String prefix, Map<?, ?> values, Map<String, Double> metrics) {
         values.forEach((key, value) -> {
             String name = prefix + key;
             if (NO_METRICS.contains(name)) {
@@ -132,7 +141,7 @@ public final class RunReport {
             } else if (value instanceof Collection<?> list) {
                 metrics.put(name, (double) list.size());
             } else if (value instanceof Map<?, ?> nested) {
-                collect(name + ".", nested, metrics);
+                collectMetrics(name + ".", nested, metrics);
             }
         });
     }

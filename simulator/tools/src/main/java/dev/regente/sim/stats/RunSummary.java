@@ -22,36 +22,37 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Summarizes the rows of a sweep for each point of its grid. A row is a JSON object on one line, with the point under
- * {@code point}.
+ * Computes statistics over the results of a sweep. Each varied parameter of the sweep is called an axis, and each
+ * combination of parameter values a point. The input has one JSON object (a row) per run, whose field {@code point}
+ * holds that run's parameter values. Statistics are computed separately for each point.
  */
 public final class RunSummary {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The prefix of message counts; a row has only the types that the run sent. */
+    /** The prefix of the metrics that count messages by type. A row contains only the types that its run sent. */
     private static final String COUNTS = "messages.";
 
     private static final int LONGEST_ROW = 10_000_000;
 
     private final Map<Map<String, String>, Group> groups = new LinkedHashMap<>();
-    private final Set<String> booleans = new HashSet<>(); // never iterated: its order is undefined
+    private final Set<String> booleans = new HashSet<>(); // only used for lookups
     private final Set<String> programs = new TreeSet<>();
-    private final Map<Map.Entry<String, String>, String> names = new HashMap<>(); // never iterated
+    private final Map<Map.Entry<String, String>, String> names = new HashMap<>(); // only used for lookups
 
-    /** The measurements at one point of the grid. */
+    /** The measurements of all runs at one point. */
     private static final class Group {
         final Map<String, Sample> metrics = new TreeMap<>();
         int rows;
     }
 
     /**
-     * The values of one metric at one point of the grid.
+     * The values of one metric at one point.
      *
-     * @param runs the number of runs at this point, also of those without a value
-     * @param isShare whether the values are true and false
+     * @param runs the number of runs at this point, including those without a value for the metric
+     * @param isShare true if the metric is boolean, so that its mean is a proportion
      */
     private record Cell(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
-        Interval mean() {
+        Interval computeMean() {
             return isShare && sample.size() > 0
                     ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).interval()
                     : sample.meanInterval();
@@ -66,7 +67,7 @@ public final class RunSummary {
             return sample.size() > 0 && !isShare;
         }
 
-        int missing() {
+        int countMissingRuns() {
             return runs - sample.size();
         }
     }
@@ -87,13 +88,13 @@ public final class RunSummary {
                 if (line.length() > LONGEST_ROW) {
                     throw new IllegalArgumentException(file + " has a row of more than " + LONGEST_ROW + " characters");
                 }
-                summary.add(line);
+                summary.addRow(line);
             }
         }
         return summary;
     }
 
-    private void add(String line) {
+    private void addRow(String line) {
         Map<?, ?> row;
         try {
             row = JSON.readValue(line, Map.class);
@@ -104,14 +105,14 @@ public final class RunSummary {
         }
         Map<String, String> point = new LinkedHashMap<>();
         if (row.get("point") instanceof Map<?, ?> axes) {
-            axes.forEach((axis, value) -> point.put("" + axis, withoutQuotes("" + value)));
+            axes.forEach((axis, value) -> point.put("" + axis, stripQuotes("" + value)));
         }
         Group group = groups.computeIfAbsent(point, key -> new Group());
         group.rows++;
         if (row.get("regente") instanceof String program) {
             programs.add(program);
         }
-        RunReport.metrics(row).forEach((name, value) -> {
+        RunReport.extractMetrics(row).forEach((name, value) -> {
             group.metrics.computeIfAbsent(name, key -> new Sample()).add(value);
             if (row.get(name) instanceof Boolean) {
                 booleans.add(name);
@@ -120,9 +121,9 @@ public final class RunSummary {
     }
 
     /**
-     * Leaves out all points at which this axis has none of these values.
+     * Removes all points except those at which the axis has one of the wanted values.
      *
-     * @throws IllegalArgumentException if no point has one of them
+     * @throws IllegalArgumentException if a wanted value does not occur in the sweep
      */
     public void keepOnly(String axis, List<String> wanted) {
         wanted.forEach(value -> checkExists(axis, value));
@@ -140,7 +141,7 @@ public final class RunSummary {
     }
 
     private void checkExists(String axis, String value) {
-        List<String> values = values(axis);
+        List<String> values = listValues(axis);
         if (!values.contains(value)) {
             Set<String> axes = new TreeSet<>();
             groups.keySet().forEach(point -> axes.addAll(point.keySet()));
@@ -149,8 +150,8 @@ public final class RunSummary {
         }
     }
 
-    /** The names of all metrics. */
-    public List<String> metrics() {
+    /** Returns the names of all metrics, sorted. */
+    public List<String> listMetrics() {
         return groups.values().stream()
                 .flatMap(group -> group.metrics.keySet().stream())
                 .distinct()
@@ -158,8 +159,8 @@ public final class RunSummary {
                 .toList();
     }
 
-    /** The values of an axis, in the order of the rows. */
-    private List<String> values(String axis) {
+    /** Returns the values of an axis, in the order of the rows. */
+    private List<String> listValues(String axis) {
         return groups.keySet().stream()
                 .map(point -> point.get(axis))
                 .filter(Objects::nonNull)
@@ -168,20 +169,20 @@ public final class RunSummary {
     }
 
     /** Removes the quotes that some values need in a scenario, such as names of classes. */
-    public static String withoutQuotes(String value) {
+    public static String stripQuotes(String value) {
         return value.length() > 1 && value.startsWith("\"") && value.endsWith("\"")
                 ? value.substring(1, value.length() - 1).replaceAll("\\\\(.)", "$1")
                 : value;
     }
 
     /**
-     * Returns a cell for each point and metric, even if no run there has a value. Adds a zero for each message type
-     * that a run did not send, because means are over all runs.
+     * Returns a cell for each point and metric, even if no run at that point has a value. Adds a zero for each message
+     * type that a run did not send, because means are over all runs.
      *
      * @param wanted the metrics to include; all if empty
      */
-    private List<Cell> cells(List<String> wanted) {
-        List<String> included = metrics().stream()
+    private List<Cell> computeCells(List<String> wanted) {
+        List<String> included = listMetrics().stream()
                 .filter(name -> wanted.isEmpty() || wanted.contains(name))
                 .toList();
         List<Cell> cells = new ArrayList<>();
@@ -203,20 +204,20 @@ public final class RunSummary {
      *
      * @param metrics the metrics to include; all if empty
      */
-    public ResultTable table(List<String> metrics) {
+    public ResultTable toTable(List<String> metrics) {
         ResultTable table = new ResultTable(
                 "point", "metric", "runs", "mean", "low", "high", "deviation", "median", "p95", "p99", "min", "max");
-        for (Cell cell : cells(metrics)) {
+        for (Cell cell : computeCells(metrics)) {
             int size = cell.sample.size();
-            Interval mean = cell.mean();
-            List<Object> row =
-                    new ArrayList<>(List.of(cell.point.isEmpty() ? "-" : pointLabel(cell.point), cell.metric, size));
+            Interval mean = cell.computeMean();
+            List<Object> row = new ArrayList<>(
+                    List.of(cell.point.isEmpty() ? "-" : formatPointLabel(cell.point), cell.metric, size));
             row.add(size > 0 ? mean.estimate() : null);
             row.addAll(cell.hasInterval() ? List.of(mean.low(), mean.high()) : Arrays.asList(new Object[2]));
-            row.addAll(cell.hasDistribution() ? distribution(cell.sample) : Arrays.asList(new Object[6]));
-            table.row(row.toArray());
+            row.addAll(cell.hasDistribution() ? computeSpreadColumns(cell.sample) : Arrays.asList(new Object[6]));
+            table.addRow(row.toArray());
         }
-        return table.withColumn("regente", programs());
+        return table.withColumn("regente", formatProgramVersions());
     }
 
     /**
@@ -224,20 +225,20 @@ public final class RunSummary {
      *
      * @param metrics the metrics to include; all if empty
      */
-    public ResultTable shortTable(List<String> metrics) {
-        List<Cell> cells = cells(metrics);
-        String metric = metrics.size() == 1 ? Axis.ofMetric(metrics.get(0)) : "";
+    public ResultTable toShortTable(List<String> metrics) {
+        List<Cell> cells = computeCells(metrics);
+        String metric = metrics.size() == 1 ? Axis.formatMetricLabel(metrics.get(0)) : "";
         ResultTable table = new ResultTable(metric, "runs", "mean", "95 % interval", "median", "99 %");
-        // all rows of a metric have the decimal places of its narrowest interval
+        // All rows of a metric use the number of decimal places that its narrowest confidence interval justifies.
         Map<String, Integer> decimals = new HashMap<>();
-        cells.forEach(cell ->
-                decimals.merge(cell.metric, cell.hasInterval() ? cell.mean().decimals() : -1, Math::max));
+        cells.forEach(cell -> decimals.merge(
+                cell.metric, cell.hasInterval() ? cell.computeMean().countSignificantDecimals() : -1, Math::max));
         for (Cell cell : cells) {
-            Interval mean = cell.mean();
-            DoubleFunction<String> text = value -> Numbers.fixed(value, decimals.get(cell.metric));
-            table.row(
-                    seriesName(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
-                    cell.sample.size() + (cell.missing() == 0 ? "" : " of " + cell.runs),
+            Interval mean = cell.computeMean();
+            DoubleFunction<String> text = value -> Numbers.formatFixed(value, decimals.get(cell.metric));
+            table.addRow(
+                    formatSeriesName(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
+                    cell.sample.size() + (cell.countMissingRuns() == 0 ? "" : " of " + cell.runs),
                     text.apply(mean.estimate()),
                     cell.hasInterval() ? text.apply(mean.low()) + " to " + text.apply(mean.high()) : "-",
                     cell.hasDistribution() ? text.apply(cell.sample.median()) : "-",
@@ -246,12 +247,12 @@ public final class RunSummary {
         return table;
     }
 
-    /** The versions of the program that computed the rows; null if they are unknown. */
-    private String programs() {
+    /** Returns the Regente versions that computed the rows, or null if they are unknown. */
+    private String formatProgramVersions() {
         return programs.isEmpty() ? null : String.join(" ", programs);
     }
 
-    private static List<Double> distribution(Sample sample) {
+    private static List<Double> computeSpreadColumns(Sample sample) {
         return Arrays.asList(
                 sample.size() > 1 ? sample.deviation() : null,
                 sample.median(),
@@ -267,16 +268,16 @@ public final class RunSummary {
      *
      * @param metrics the metrics to check; all if empty
      */
-    public List<String> incomplete(List<String> metrics) {
-        return cells(metrics).stream()
-                .filter(cell -> cell.missing() > 0)
-                .map(cell -> cell.missing() + " of " + cell.runs + " runs have no " + cell.metric
-                        + (cell.point.isEmpty() ? "" : " at " + pointLabel(cell.point))
+    public List<String> findMissingValueWarnings(List<String> metrics) {
+        return computeCells(metrics).stream()
+                .filter(cell -> cell.countMissingRuns() > 0)
+                .map(cell -> cell.countMissingRuns() + " of " + cell.runs + " runs have no " + cell.metric
+                        + (cell.point.isEmpty() ? "" : " at " + formatPointLabel(cell.point))
                         + (cell.sample.size() == 0 ? "" : ": the mean of the others is biased"))
                 .toList();
     }
 
-    private String pointLabel(Map<String, String> point) {
+    private String formatPointLabel(Map<String, String> point) {
         return point.entrySet().stream()
                 .map(each -> names.getOrDefault(each, each.toString()))
                 .collect(Collectors.joining(", "));
@@ -286,10 +287,10 @@ public final class RunSummary {
      * Returns the name of a chart series. For each axis it has the last part of the key with its value, or the name
      * given to that value. Axes with only one value are left out.
      */
-    private String seriesName(Map<String, String> point) {
+    private String formatSeriesName(Map<String, String> point) {
         List<String> words = new ArrayList<>();
         point.forEach((axis, value) -> {
-            if (values(axis).size() > 1) {
+            if (listValues(axis).size() > 1) {
                 String last = axis.substring(axis.lastIndexOf('.') + 1);
                 boolean clear =
                         point.keySet().stream().noneMatch(other -> !other.equals(axis) && other.endsWith("." + last));
@@ -300,21 +301,22 @@ public final class RunSummary {
     }
 
     /**
-     * Draws the mean of a metric along an axis, with one series for each combination of the other axes.
+     * Creates a chart of a metric's mean along one axis, with one series for each combination of values of the other
+     * axes.
      *
-     * @throws IllegalArgumentException if no row has them
+     * @throws IllegalArgumentException if no row has both the metric and the axis
      */
-    public Chart chart(String metric, String axis) {
-        Axis places = Axis.of(axis, values(axis));
+    public Chart createMeanChart(String metric, String axis) {
+        Axis places = Axis.of(axis, listValues(axis));
         Map<String, List<Chart.Point>> series = new LinkedHashMap<>();
         long missing = 0;
-        for (Cell cell : cells(List.of(metric))) {
+        for (Cell cell : computeCells(List.of(metric))) {
             Map<String, String> others = new LinkedHashMap<>(cell.point);
             String place = others.remove(axis);
-            missing += place == null ? 0 : cell.missing();
+            missing += place == null ? 0 : cell.countMissingRuns();
             if (place != null && cell.sample.size() > 0) {
                 Interval mean = cell.sample.meanInterval();
-                series.computeIfAbsent(seriesName(others), key -> new ArrayList<>())
+                series.computeIfAbsent(formatSeriesName(others), key -> new ArrayList<>())
                         .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
             }
         }
@@ -323,44 +325,46 @@ public final class RunSummary {
         }
         Chart chart = new Chart(
                         missing == 0 ? "" : missing + " runs without this metric are left out",
-                        places.label(),
-                        Axis.ofMetric(metric))
-                .computedBy(programs())
-                .classes(places.names().stream()
+                        places.formatLabel(),
+                        Axis.formatMetricLabel(metric))
+                .withProgramVersion(formatProgramVersions())
+                .withCategories(places.names().stream()
                         .map(value -> names.getOrDefault(Map.entry(axis, value), value))
                         .toList());
         series.forEach((name, points) -> {
             points.sort(Comparator.comparingDouble(Chart.Point::x));
             if (places.names().isEmpty()) {
-                chart.joinedPoints(name, points);
+                chart.addJoinedPoints(name, points);
             } else {
-                chart.points(name, points);
+                chart.addPoints(name, points);
             }
         });
         return chart;
     }
 
     /**
-     * Draws the cumulative distribution of a metric, with one line for each point of the grid.
+     * Creates a chart of a metric's cumulative distribution, with one curve for each point.
      *
-     * @throws IllegalArgumentException if no row has it
+     * @throws IllegalArgumentException if no row has the metric
      */
-    public Chart distribution(String metric) {
-        List<Cell> cells = cells(List.of(metric));
+    public Chart createDistributionChart(String metric) {
+        List<Cell> cells = computeCells(List.of(metric));
         cells.removeIf(cell -> cell.sample.size() == 0);
         if (cells.isEmpty()) {
             throw new IllegalArgumentException("no run has the metric " + metric);
         }
-        Chart chart = new Chart("", Axis.ofMetric(metric), "share of all runs").computedBy(programs());
+        Chart chart = new Chart("", Axis.formatMetricLabel(metric), "share of all runs")
+                .withProgramVersion(formatProgramVersions());
         for (Cell cell : cells) {
             double[] values = cell.sample.sorted();
             List<Chart.Point> steps = new ArrayList<>();
-            for (int i = 0; i < 2 * values.length - 1; i++) { // a step up at each value, then level to the next
+            // The curve steps up at each value and then stays level until the next value.
+            for (int i = 0; i < 2 * values.length - 1; i++) {
                 int counted = i / 2 + 1;
-                // the share of all runs: if some have no value, the line ends below 1
+                // Divide by the number of all runs, so that the curve ends below 1 if some runs have no value.
                 steps.add(new Chart.Point(values[(i + 1) / 2], (double) counted / cell.runs));
             }
-            chart.line(seriesName(cell.point), steps);
+            chart.addLine(formatSeriesName(cell.point), steps);
         }
         return chart;
     }

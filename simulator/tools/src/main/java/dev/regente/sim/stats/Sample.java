@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
- * A sample of measured numbers. Keeps all of them, 8 bytes each, in the order of adding: results are equal to the last
- * bit if the same numbers are added in the same order. Not thread-safe.
+ * A sample of measured numbers, with its summary statistics. It stores every number (8 bytes each) in insertion order,
+ * so adding the same numbers in the same order gives bit-identical results. Not thread-safe.
  */
 public class Sample {
     private double[] values = new double[64];
@@ -29,7 +29,7 @@ public class Sample {
         sorted = null;
     }
 
-    /** The size of the sample. */
+    /** Returns how many numbers the sample contains. */
     public int size() {
         return size;
     }
@@ -39,12 +39,12 @@ public class Sample {
         return values[Objects.checkIndex(index, size)];
     }
 
-    /** The mean; NaN if the sample is empty. */
+    /** Returns the mean, or NaN if the sample is empty. */
     public double mean() {
         return Arrays.stream(values, 0, size).average().orElse(Double.NaN);
     }
 
-    /** The estimated standard deviation of the population; 0 for fewer than two numbers. */
+    /** Returns the sample standard deviation, or 0 if there are fewer than two numbers. */
     public double deviation() {
         double mean = mean();
         double squares = 0;
@@ -54,32 +54,38 @@ public class Sample {
         return size < 2 ? 0 : Math.sqrt(squares / (size - 1));
     }
 
-    /** The standard error of the mean. */
+    /** Returns the standard error of the mean. */
     public double standardError() {
         return deviation() / Math.sqrt(size);
     }
 
-    /** The smallest number. */
+    /** Returns the smallest number. */
     public double min() {
         return quantile(0);
     }
 
-    /** The largest number. */
+    /** Returns the largest number. */
     public double max() {
         return quantile(1);
     }
 
-    /** The quantile: the smallest number that at least this share of the sample does not exceed; NaN if it is empty. */
+    /**
+     * Returns the smallest number such that at least the fraction {@code share} of the sample is less than or equal to
+     * it. Returns NaN if the sample is empty.
+     */
     public double quantile(double share) {
         return size == 0 ? Double.NaN : sorted()[Math.max(0, (int) Math.ceil(share * size) - 1)];
     }
 
-    /** The median: of an even number of values, the mean of the two in the middle, as other programs compute it. */
+    /**
+     * Returns the median. For an even number of values, this is the mean of the two middle ones, as in other statistics
+     * programs.
+     */
     public double median() {
         return size == 0 ? Double.NaN : (sorted()[(size - 1) / 2] + sorted()[size / 2]) / 2;
     }
 
-    /** Returns all numbers in ascending order; do not modify. */
+    /** Returns all numbers in ascending order. The caller must not modify the array. */
     double[] sorted() {
         if (sorted == null) {
             sorted = Arrays.copyOf(values, size);
@@ -88,7 +94,10 @@ public class Sample {
         return sorted;
     }
 
-    /** The mean with its 95 % interval by Student's t; the width is 0 for fewer than two numbers. */
+    /**
+     * Returns the mean with its 95 % confidence interval, based on Student's t-distribution. The interval has zero
+     * width if there are fewer than two numbers.
+     */
     public Interval meanInterval() {
         double mean = mean();
         double half = size < 2 ? 0 : TDistribution.of(size - 1.0).inverseSurvivalProbability(0.025) * standardError();

@@ -7,22 +7,22 @@ import java.util.List;
 /**
  * Maps the values of a chart axis to pixel positions between {@code from} and {@code to}.
  *
- * @param low the number at {@code from}
- * @param high the number at {@code to}
- * @param ticks the numbers with a label
+ * @param low the value that is drawn at the pixel position {@code from}
+ * @param high the value that is drawn at the pixel position {@code to}
+ * @param ticks the values that get a tick and a label
  */
 record Scale(double low, double high, boolean logarithmic, List<Double> ticks, double from, double to) {
     private static final int[] ROUND = {1, 2, 5, 10};
     private static final int MAX_TICKS = 6;
 
-    /** Creates a scale with round ends that contains these numbers. */
+    /** Creates a scale that covers the range of the given numbers and ends at round values. */
     static Scale of(DoubleSummaryStatistics numbers, boolean logarithmic, double from, double to) {
         return logarithmic
-                ? logarithmic(numbers.getMin(), numbers.getMax(), from, to)
-                : linear(numbers.getMin(), numbers.getMax(), from, to);
+                ? createLogarithmic(numbers.getMin(), numbers.getMax(), from, to)
+                : createLinear(numbers.getMin(), numbers.getMax(), from, to);
     }
 
-    private static Scale linear(double min, double max, double from, double to) {
+    private static Scale createLinear(double min, double max, double from, double to) {
         double low = min > 0 && min < 0.4 * max ? 0 : min;
         double high = max > low ? max : low + Math.max(1, Math.abs(low) / 10);
         double step = roundUp((high - low) / (MAX_TICKS - 1));
@@ -35,10 +35,10 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
         return new Scale(first * step, last * step, false, ticks, from, to);
     }
 
-    private static Scale logarithmic(double min, double max, double from, double to) {
+    private static Scale createLogarithmic(double min, double max, double from, double to) {
         if (min <= 0) {
             throw new IllegalArgumentException(
-                    "a logarithmic axis needs numbers above 0, not " + Numbers.plain(min) + "; see --log");
+                    "a logarithmic axis needs numbers above 0, not " + Numbers.formatPlain(min) + "; see --log");
         }
         List<Double> all = new ArrayList<>();
         all.add(1 / roundUp(1 / min));
@@ -51,7 +51,7 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
         return new Scale(all.get(0), all.get(all.size() - 1), true, ticks, from, to);
     }
 
-    /** The smallest of 1, 2, 5, 10, 20, ... and their tenths that is not below this number. */
+    /** Rounds a number up to the next value of the form 1, 2 or 5 times a power of ten. */
     private static double roundUp(double number) {
         double power = Math.pow(10, Math.floor(Math.log10(number) + 1e-9));
         for (int round : ROUND) {
@@ -68,7 +68,7 @@ record Scale(double low, double high, boolean logarithmic, List<Double> ticks, d
     }
 
     /** Returns the pixel position of a value. Values outside the scale are clamped to its ends. */
-    double place(double number) {
+    double toPixel(double number) {
         double inside = Math.min(high, Math.max(low, number));
         double share = logarithmic ? Math.log(inside / low) / Math.log(high / low) : (inside - low) / (high - low);
         return from + share * (to - from);

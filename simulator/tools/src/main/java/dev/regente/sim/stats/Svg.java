@@ -5,62 +5,62 @@ import java.math.RoundingMode;
 
 /** Writes the elements of an SVG picture. Lengths are in pixels, with one decimal. */
 final class Svg {
-    /** The font size. */
-    static final int LETTER = 16;
+    /** The font size in pixels. */
+    static final int FONT_SIZE = 16;
 
     private static final String NARROW = " !'(),./:;I[]fijlrt|-";
     private static final String WIDE = "mwMW%@&";
 
     private final StringBuilder out = new StringBuilder();
 
-    /** Returns the picture. */
-    String picture(int width, double height, String description) {
+    /** Returns the complete SVG document with all elements added so far. */
+    String toDocument(int width, double height, String description) {
         return """
                 <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$s" viewBox="0 0 %1$d %2$s" \
                 font-family="Helvetica, Arial, sans-serif" font-size="%3$d">
                 <desc>%4$s</desc>
                 <rect width="100%%" height="100%%" fill="#fff"/>
                 %5$s</svg>
-                """.formatted(width, number(height), LETTER, escaped(description), out);
+                """.formatted(width, formatLength(height), FONT_SIZE, escape(description), out);
     }
 
-    void line(String colour, double fromX, double fromY, double toX, double toY) {
-        path("M" + place(fromX, fromY) + "L" + place(toX, toY), "stroke=\"" + colour + "\"");
+    void addLine(String colour, double fromX, double fromY, double toX, double toY) {
+        addPath("M" + formatPoint(fromX, fromY) + "L" + formatPoint(toX, toY), "stroke=\"" + colour + "\"");
     }
 
     /** Adds a path with these attributes. */
-    void path(String path, String attributes) {
+    void addPath(String path, String attributes) {
         out.append("<path d=\"%s\" %s/>\n".formatted(path, attributes));
     }
 
     /**
      * Adds a text.
      *
-     * @param anchor which part of the text is at this place: start, middle or end
+     * @param anchor which part of the text is placed at (x, y): start, middle or end
      * @param degrees the clockwise rotation
      * @param maxWidth the maximum width; longer text is compressed to fit
      */
-    void text(String anchor, double x, double y, int degrees, double maxWidth, String text) {
+    void addText(String anchor, double x, double y, int degrees, double maxWidth, String text) {
         String turn = degrees == 0 ? "" : " rotate(" + degrees + ")";
-        String fit = width(text) <= maxWidth
+        String fit = estimateWidth(text) <= maxWidth
                 ? ""
-                : " lengthAdjust=\"spacingAndGlyphs\" textLength=\"" + number(maxWidth) + '"';
+                : " lengthAdjust=\"spacingAndGlyphs\" textLength=\"" + formatLength(maxWidth) + '"';
         out.append("<text text-anchor=\"%s\" transform=\"translate(%s)%s\"%s>%s</text>\n"
-                .formatted(anchor, place(x, y), turn, fit, escaped(text)));
+                .formatted(anchor, formatPoint(x, y), turn, fit, escape(text)));
     }
 
-    static String place(double x, double y) {
-        return number(x) + " " + number(y);
+    static String formatPoint(double x, double y) {
+        return formatLength(x) + " " + formatLength(y);
     }
 
-    static String number(double pixels) {
+    static String formatLength(double pixels) {
         BigDecimal rounded = new BigDecimal(pixels).setScale(1, RoundingMode.HALF_EVEN);
         return rounded.signum() == 0 ? "0" : rounded.stripTrailingZeros().toPlainString();
     }
 
-    /** Estimates the width of a text, as fonts differ. */
-    static double width(String text) {
-        return LETTER
+    /** Estimates the width of a text in pixels. The exact width depends on the viewer's font. */
+    static double estimateWidth(String text) {
+        return FONT_SIZE
                 * text.chars()
                         .mapToDouble(letter -> NARROW.indexOf(letter) >= 0
                                 ? 0.32
@@ -68,7 +68,7 @@ final class Svg {
                         .sum();
     }
 
-    private static String escaped(String text) {
+    private static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
     }
 }

@@ -1,2 +1,2 @@
-/** Samples, confidence intervals, tables and charts. Deterministic: the same input gives the same output. */
+/** Samples, confidence intervals, tables and charts. The same input always gives the same output. */
 package dev.regente.sim.stats;

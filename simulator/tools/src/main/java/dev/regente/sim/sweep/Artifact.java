@@ -21,8 +21,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Writes a folder with everything that others need to check and reproduce a sweep, as artifact evaluation committees
- * require. Equal results give identical files, except for {@code environment.txt}.
+ * Writes a folder with everything that others need to check and reproduce a sweep (many runs of one scenario, with
+ * different settings and seeds), as artifact evaluation committees require. Equal results give identical files, except
+ * for {@code environment.txt}.
  */
 public final class Artifact {
     private static final String SCENARIO = "scenario.yaml";
@@ -46,7 +47,7 @@ public final class Artifact {
     /**
      * Writes the artifact into a new folder. The folder appears atomically, once all its files are complete.
      *
-     * @throws IllegalArgumentException if the folder exists, or the shards have no scenario
+     * @throws IllegalArgumentException if the folder exists, or the sweep's result files do not contain the scenario
      */
     public static void write(Merge merge, Path folder) throws IOException {
         if (Files.exists(folder)) {
@@ -54,19 +55,20 @@ public final class Artifact {
         }
         Path target = folder.toAbsolutePath();
         Path begun = target.resolveSibling("." + target.getFileName() + ".part");
-        delete(begun); // a killed command may have left it
+        // An earlier command that was killed may have left this temporary folder behind.
+        delete(begun);
         Files.createDirectories(begun);
         Files.writeString(begun.resolve(SCENARIO), merge.scenario());
-        merge.jsonLines(begun.resolve(ROWS));
-        merge.csv(begun.resolve(TABLE));
+        merge.writeJsonLines(begun.resolve(ROWS));
+        merge.writeCsv(begun.resolve(TABLE));
         Files.writeString(
                 begun.resolve(SUMMARY),
-                RunSummary.of(begun.resolve(ROWS)).table(List.of()).csv());
+                RunSummary.of(begun.resolve(ROWS)).toTable(List.of()).toCsv());
         Files.writeString(begun.resolve(ENVIRONMENT), String.join("\n", merge.environments()) + "\n");
-        Files.writeString(begun.resolve(README), readme(merge));
+        Files.writeString(begun.resolve(README), createReadme(merge));
         StringBuilder checksums = new StringBuilder();
         for (String file : FILES) {
-            checksums.append(checksum(begun.resolve(file)) + "  " + file + "\n");
+            checksums.append(computeSha256(begun.resolve(file)) + "  " + file + "\n");
         }
         Files.writeString(begun.resolve(CHECKSUMS), checksums);
         Files.move(begun, target);
@@ -81,7 +83,7 @@ public final class Artifact {
         Files.deleteIfExists(folder);
     }
 
-    private static String readme(Merge merge) {
+    private static String createReadme(Merge merge) {
         String own = merge.scenario().contains("class:")
                 ? "The scenario names a kernel by its class. Set `REGENTE_CLASSPATH` to the directory or jar that has it.\n"
                 : merge.scenario().contains("process:")
@@ -94,9 +96,9 @@ public final class Artifact {
 
                 | file | content |
                 |---|---|
-                | `scenario.yaml` | the experiment: all settings, the faults, the grid of the sweep and its seeds |
-                | `runs.csv`, `runs.jsonl` | a line for each run; a name that ends in `Millis` has this unit |
-                | `summary.csv` | for each point of the grid: means with 95 %% intervals, percentiles, extremes |
+                | `scenario.yaml` | the experiment: all settings, the faults, the varied parameters and the seeds |
+                | `runs.csv`, `runs.jsonl` | a line for each run; columns whose name ends in `Millis` are in milliseconds |
+                | `summary.csv` | for each combination of parameter values: means with 95 %% intervals, percentiles, extremes |
                 | `environment.txt` | the versions with which the runs were computed |
                 | `SHA256SUMS` | checksums of these files, for `sha256sum -c SHA256SUMS` |
 
@@ -109,13 +111,13 @@ public final class Artifact {
                 regente sim artifact again --compare .
                 ```
 
-                The first command uses all cores. If it is stopped, start it again: it goes on where it was. The second one
+                The first command uses all cores. If it is stopped, start it again: it resumes where it stopped. The second one
                 says whether all runs have the same results, or which ones differ. The results depend on neither the
                 machine nor the version of Java.
                 %s""".formatted(merge.name().replaceAll("[\\\\`*_\\[\\]<>#|&]", "\\\\$0"), merge.runs(), own);
     }
 
-    private static String checksum(Path file) throws IOException {
+    private static String computeSha256(Path file) throws IOException {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -131,7 +133,7 @@ public final class Artifact {
      * The result of a comparison.
      *
      * @param same whether all runs have the same results
-     * @param lines what is the same and what differs, in words
+     * @param lines sentences that describe what is the same and what differs
      */
     public record Comparison(boolean same, List<String> lines) {}
 
@@ -172,7 +174,7 @@ public final class Artifact {
             for (; one != null || other != null; one = then.readLine(), other = now.readLine()) {
                 runs++;
                 Optional<String> difference =
-                        Objects.equals(one, other) ? Optional.empty() : difference(one, other, labels);
+                        Objects.equals(one, other) ? Optional.empty() : findDifference(one, other, labels);
                 if (difference.isPresent() && differing++ == 0) {
                     first = difference.get();
                 }
@@ -190,9 +192,9 @@ public final class Artifact {
     /**
      * Describes the first difference in the results of a run.
      *
-     * @param labels receives the fields that differ but are only labels
+     * @param labels receives the names of the {@link #LABELS} fields that differ; these do not count as a difference
      */
-    private static Optional<String> difference(String published, String repeated, Set<String> labels)
+    private static Optional<String> findDifference(String published, String repeated, Set<String> labels)
             throws IOException {
         if (published == null || repeated == null) {
             return Optional.of("the run is missing from one of the files");

@@ -28,10 +28,11 @@ final class CodeChecksum {
     private CodeChecksum() {}
 
     /**
-     * Returns a checksum of all classes in the same jars or directories as the library, the engine, the system and its
-     * kernels. Leaves out the user's own kernels, which the digest of the sweep covers.
+     * Computes a checksum of all classes in the jars or directories that contain the election library, the simulator's
+     * engine, the system under test and its kernels. User-written kernels are left out, because {@link
+     * SweepPlan#digest} already covers them.
      */
-    static String checksum(Scenario scenario) {
+    static String compute(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
         TreeSet<Path> places = new TreeSet<>(List.of(location(Kernel.class), location(Simulation.class)));
         places.add(location(run.system().getClass()));
@@ -45,10 +46,10 @@ final class CodeChecksum {
         try {
             for (Path place : places) {
                 if (Files.isDirectory(place)) {
-                    add(place, sum);
+                    addClassFiles(place, sum);
                 } else {
                     try (FileSystem jar = FileSystems.newFileSystem(place, (ClassLoader) null)) {
-                        add(jar.getPath("/"), sum);
+                        addClassFiles(jar.getPath("/"), sum);
                     }
                 }
             }
@@ -58,7 +59,7 @@ final class CodeChecksum {
         return String.format("%08x", sum.getValue());
     }
 
-    private static void add(Path root, CRC32 sum) throws IOException {
+    private static void addClassFiles(Path root, CRC32 sum) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : (Iterable<Path>) files.sorted()::iterator) {
                 if (file.toString().endsWith(".class")) {

@@ -17,7 +17,10 @@ final class EarlierRuns {
 
     private EarlierRuns() {}
 
-    /** Appends to the shard each missing row that an earlier sweep has, renumbered for this sweep. */
+    /**
+     * Appends to the result file of a shard (one part of the sweep) each missing run that an earlier sweep has already
+     * computed, renumbered for this sweep.
+     */
     static void copy(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
         List<Path> others;
         try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
@@ -27,12 +30,12 @@ final class EarlierRuns {
                     .toList();
         }
         for (Path other : others) {
-            ShardFile.Head head = ShardFile.headOf(other);
+            ShardFile.Head head = ShardFile.readHead(other);
             if (head != null
                     && plan.gridDigest().equals(head.grid())
-                    && plan.program().equals(head.program())
+                    && plan.codeChecksum().equals(head.program())
                     && !plan.digest().equals(head.digest())) {
-                copy(other, head.runs() / plan.points(), plan, shard, rows);
+                copy(other, head.runs() / plan.pointCount(), plan, shard, rows);
             }
         }
     }
@@ -42,17 +45,18 @@ final class EarlierRuns {
         try {
             earlier = ShardFile.read(other).rows();
         } catch (IllegalArgumentException e) {
-            return; // a damaged file: its runs are computed again
+            // The earlier file is damaged, so its runs will be computed again.
+            return;
         }
         try (RandomAccessFile in = new RandomAccessFile(other.toFile(), "r")) {
             for (ShardFile.Row row : earlier) {
-                String json = row.json(in);
-                int run = plan.run(
+                String json = row.readJson(in);
+                int run = plan.findRunNumber(
                         row.run() / seeds, JSON.readTree(json).get("seed").asLong());
-                int place = run < 0 ? -1 : shard.place(run);
-                if (place >= 0 && !rows.done().get(place)) {
+                int place = run < 0 ? -1 : shard.indexOf(run);
+                if (place >= 0 && !rows.completedRuns().get(place)) {
                     rows.append("{\"i\":" + run + json.substring(json.indexOf(',')));
-                    rows.done().set(place);
+                    rows.completedRuns().set(place);
                 }
             }
         }

@@ -27,14 +27,16 @@ public final class Fairness {
 
     private Fairness() {}
 
-    /** Whether the scenario has a fault that closes connections, and an algorithm that notices it. */
+    /**
+     * Returns true if the scenario has a fault that closes connections, and its algorithm notices closed connections.
+     */
     public static boolean benefitsFromClosedConnections(Scenario scenario) {
         return !waitsForTimeout(scenario)
                 && !scenario.cluster().detector().oracle()
                 && scenario.faults().stream().anyMatch(Fairness::closesConnections);
     }
 
-    /** Whether the algorithm of the scenario learns of a fault only from its timeout. */
+    /** Returns true if the scenario's algorithm learns of a fault only when a timeout expires. */
     public static boolean waitsForTimeout(Scenario scenario) {
         return scenario.system().equals("election")
                 && !scenario.cluster().detector().oracle()
@@ -47,8 +49,8 @@ public final class Fairness {
      * Returns the warning for an unfair comparison, given the names of the advantaged side and of the side that waits
      * for its timeout.
      */
-    public static String warning(String profiting, String waiting) {
-        return "only " + profiting + " notices the closed connections of a crash, partition or cut, while " + waiting
+    public static String formatWarning(String advantaged, String waiting) {
+        return "only " + advantaged + " notices the closed connections of a crash, partition or cut, while " + waiting
                 + " waits for its timeout; for a fair comparison, set silent: true on these faults";
     }
 

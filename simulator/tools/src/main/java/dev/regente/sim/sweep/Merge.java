@@ -17,28 +17,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Merges the shards of a sweep, in the order of the runs. The output has the same bytes for any number of shards,
- * interrupted or not. Rejects missing runs, duplicates, and shards of different sweeps. Keeps only the positions of the
- * rows in memory.
+ * Merges the result files of a sweep that was split into parts (shards). Each file has one row per run, and the output
+ * is sorted by run number. The output is byte-identical for any number of shards, whether or not they were interrupted.
+ * Missing runs, duplicate runs and shards of different sweeps are rejected. Only the positions of the rows are kept in
+ * memory.
  */
 public final class Merge {
     private static final int NAMED_RANGES = 10;
     private static final int NAMED_POINTS = 50;
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** The file and the row of a run. */
-    private record Place(int file, ShardFile.Row row) {}
+    /** Where the result of a run is stored: the index of the shard file, and the row in that file. */
+    private record RowLocation(int file, ShardFile.Row row) {}
 
     private final List<Path> files;
     private final ShardFile.Head head;
-    private final Place[] places;
+    private final RowLocation[] places;
     private final Set<String> environments = new TreeSet<>();
     private boolean severalPrograms;
 
     private Merge(List<Path> files, ShardFile.Head head) {
         this.files = files;
         this.head = head;
-        this.places = new Place[head.runs()];
+        this.places = new RowLocation[head.runs()];
     }
 
     /**
@@ -56,7 +57,7 @@ public final class Merge {
             if (merge == null) {
                 merge = new Merge(files, content.head());
             }
-            merge.add(i, content);
+            merge.addShard(i, content);
         }
         if (merge == null) {
             throw new IllegalArgumentException("there is no shard to merge");
@@ -65,17 +66,17 @@ public final class Merge {
         return merge;
     }
 
-    /** The number of runs. */
+    /** Returns the number of runs. */
     public int runs() {
         return head.runs();
     }
 
-    /** The name of the scenario. */
+    /** Returns the name of the scenario. */
     public String name() {
         return head.name();
     }
 
-    private void add(int file, ShardFile.Content content) {
+    private void addShard(int file, ShardFile.Content content) {
         if (!content.head().digest().equals(head.digest())) {
             throw new IllegalArgumentException(files.get(0) + " and " + files.get(file)
                     + " belong to different sweeps (digests " + head.digest() + " and "
@@ -88,7 +89,7 @@ public final class Merge {
             if (places[row.run()] != null) {
                 doubled.put(row.run(), files.get(places[row.run()].file()));
             }
-            places[row.run()] = new Place(file, row);
+            places[row.run()] = new RowLocation(file, row);
         }
         doubled.entrySet().stream().findFirst().ifPresent(first -> {
             throw new IllegalArgumentException("run " + first.getKey() + " is in " + first.getValue() + " and in "
@@ -119,15 +120,16 @@ public final class Merge {
         }
     }
 
-    /** Whether the shards were computed by different builds of the program, whose results may differ. */
+    /** Returns true if the shards were computed by different builds of the program, whose results may differ. */
     public boolean hasSeveralPrograms() {
         return severalPrograms;
     }
 
     /**
-     * The scenario with its settings and its grid, as canonical YAML.
+     * Returns the scenario as canonical YAML, including its overridden settings and the varied parameters.
      *
-     * @throws IllegalArgumentException if the first shard was begun by a version that did not keep it
+     * @throws IllegalArgumentException if the first shard was written by an older version that did not store the
+     *     scenario
      */
     String scenario() {
         if (head.scenario() == null) {
@@ -150,19 +152,19 @@ public final class Merge {
     }
 
     /** Receives each row, in the order of the runs. */
-    private interface Rows {
-        void row(String json) throws IOException;
+    private interface RowConsumer {
+        void accept(String json) throws IOException;
     }
 
-    private void forEachRow(Rows rows) throws IOException {
+    private void forEachRow(RowConsumer rows) throws IOException {
         RandomAccessFile[] open = new RandomAccessFile[files.size()];
         try {
-            for (Place place : places) {
+            for (RowLocation place : places) {
                 int file = place.file();
                 if (open[file] == null) {
                     open[file] = new RandomAccessFile(files.get(file).toFile(), "r");
                 }
-                rows.row(place.row().json(open[file]));
+                rows.accept(place.row().readJson(open[file]));
             }
         } finally {
             for (RandomAccessFile file : open) {
@@ -174,24 +176,27 @@ public final class Merge {
     }
 
     /** Writes the rows as JSON, one on each line. */
-    public void jsonLines(Path file) throws IOException {
+    public void writeJsonLines(Path file) throws IOException {
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
             forEachRow(json -> out.write(json + '\n'));
         }
     }
 
     /** Writes the rows as a {@link RunTable} in CSV. */
-    public void csv(Path file) throws IOException {
+    public void writeCsv(Path file) throws IOException {
         RunTable table = new RunTable();
-        forEachRow(table::add);
+        forEachRow(table::registerColumns);
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
-            out.write(table.header());
-            forEachRow(json -> out.write(table.line(json)));
+            out.write(table.formatHeader());
+            forEachRow(json -> out.write(table.formatLine(json)));
         }
     }
 
-    /** Counts for each point of the grid the runs, those that failed, and those without a fault or without a leader. */
-    public List<String> summary() throws IOException {
+    /**
+     * Returns one line for each combination of parameter values, with the number of runs and how many of them failed,
+     * missed a planned fault or elected no leader.
+     */
+    public List<String> summarize() throws IOException {
         Map<String, int[]> points = new LinkedHashMap<>();
         forEachRow(json -> {
             JsonNode row = JSON.readTree(json);

@@ -21,25 +21,27 @@ import java.util.Set;
  * is counted as 0, so that the mean of a column covers all runs. A setting with a unit gets a second, numeric column
  * whose name ends in the unit.
  *
- * <p>Pass all rows to {@link #add} first, because a row has only the message types that its run sent.
+ * <p>Pass all rows to {@link #registerColumns} first, because a row has only the message types that its run sent.
  */
 final class RunTable {
     private static final String POINT = "point.";
     private static final String COUNTS = "messages.";
-    // keeps fractions as they are written, because versions of the JDK print them differently
+    // Keep floating-point numbers exactly as written, because different JDK versions format doubles differently.
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
             .build();
 
-    /** The columns of each field of a row, so that columns of the same field are neighbours. */
+    /**
+     * The column names, grouped by the top-level JSON field that they come from, so that related columns are adjacent.
+     */
     private final Map<String, Set<String>> columns = new LinkedHashMap<>();
 
     private final Map<String, Set<String>> settings = new LinkedHashMap<>();
     private final Map<String, Axis> axes = new LinkedHashMap<>();
 
-    /** Adds the columns of a row. */
-    void add(String json) throws IOException {
-        cells(json).forEach((column, value) -> {
+    /** Registers the columns that a run's JSON row contains. */
+    void registerColumns(String json) throws IOException {
+        parseCells(json).forEach((column, value) -> {
             columns.computeIfAbsent(column.split("\\.")[0], field -> new LinkedHashSet<>())
                     .add(column);
             if (column.startsWith(POINT)) {
@@ -50,7 +52,7 @@ final class RunTable {
     }
 
     /** Returns the line with the names of the columns. */
-    String header() {
+    String formatHeader() {
         settings.forEach((setting, values) -> axes.put(setting, Axis.of(setting, values)));
         List<String> names = new ArrayList<>();
         columns.values().forEach(names::addAll);
@@ -59,12 +61,12 @@ final class RunTable {
                 .forEach(axis -> names.add(
                         names.indexOf(axis.name()) + 1,
                         axis.name() + axis.unit().suffix()));
-        return ResultTable.csv(names);
+        return ResultTable.formatCsvLine(names);
     }
 
-    /** Returns the line of a row. */
-    String line(String json) throws IOException {
-        Map<String, String> cells = cells(json);
+    /** Formats a run's JSON row as a line of CSV. */
+    String formatLine(String json) throws IOException {
+        Map<String, String> cells = parseCells(json);
         List<Object> line = new ArrayList<>();
         columns.values()
                 .forEach(field -> field.forEach(column -> {
@@ -75,24 +77,24 @@ final class RunTable {
                         line.add(axis.places().get(value));
                     }
                 }));
-        return ResultTable.csv(line);
+        return ResultTable.formatCsvLine(line);
     }
 
-    private static Map<String, String> cells(String json) throws IOException {
+    private static Map<String, String> parseCells(String json) throws IOException {
         Map<String, String> cells = new LinkedHashMap<>();
-        collect("", JSON.readTree(json), cells);
+        collectCells("", JSON.readTree(json), cells);
         return cells;
     }
 
-    private static void collect(String prefix, JsonNode object, Map<String, String> cells) {
+    private static void collectCells(String prefix, JsonNode object, Map<String, String> cells) {
         for (Map.Entry<String, JsonNode> field : object.properties()) {
             JsonNode value = field.getValue();
             String name = prefix + field.getKey();
             if (value.isObject()) {
-                collect(name + ".", value, cells);
+                collectCells(name + ".", value, cells);
             } else {
                 String text = value.isBigDecimal() ? value.decimalValue().toPlainString() : value.asText();
-                cells.put(name, value.isNull() ? "" : prefix.equals(POINT) ? RunSummary.withoutQuotes(text) : text);
+                cells.put(name, value.isNull() ? "" : prefix.equals(POINT) ? RunSummary.stripQuotes(text) : text);
             }
         }
     }

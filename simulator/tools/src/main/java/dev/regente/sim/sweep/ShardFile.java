@@ -25,9 +25,9 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
- * The results file of one shard: a header line, then one row per run in order of completion. Each line ends with a tab
- * and its checksum. The file is append-only, so a killed process leaves complete rows and at most one partial row,
- * which the next process truncates before it resumes. Thread-safe.
+ * The results file of one shard (one part of a sweep). It has a header line, then one row per run in order of
+ * completion. Each line ends with a tab and its checksum. The file is append-only, so a killed process leaves complete
+ * rows and at most one partial row, which the next process truncates before it resumes. Thread-safe.
  */
 final class ShardFile implements AutoCloseable {
     private static final String FORMAT = "regente-sweep 1";
@@ -42,13 +42,13 @@ final class ShardFile implements AutoCloseable {
     }
 
     /**
-     * The first line.
+     * The header, which is the first line of the file and identifies the sweep and the shard.
      *
-     * @param program a checksum of the code that computes the runs; null in files of releases before 0.3.0, as are the
-     *     next two
-     * @param environment the versions of the program, of Java and of the system that began the file
-     * @param scenario the scenario with its settings and its grid
-     * @param grid a digest of all but the seeds; null in files of releases before 0.4.0
+     * @param program a checksum of the code that computes the runs; null in files of releases before 0.3.0
+     * @param environment the versions of Regente, Java and the operating system that created the file; null before
+     *     0.3.0
+     * @param scenario the scenario as YAML, including its settings and varied parameters; null before 0.3.0
+     * @param grid a digest of the whole sweep except its range of seeds; null before 0.4.0
      */
     record Head(
             String format,
@@ -73,13 +73,15 @@ final class ShardFile implements AutoCloseable {
                     plan.runs(),
                     shard.number(),
                     shard.of(),
-                    plan.program(),
+                    plan.codeChecksum(),
                     environment,
-                    plan.text(),
+                    plan.toYaml(),
                     plan.gridDigest());
         }
 
-        /** Whether this is the head of the same shard, perhaps of another build of the program. */
+        /**
+         * Returns true if both headers describe the same shard of the same sweep, even if different builds wrote them.
+         */
         boolean isSameShard(Head other) {
             return format.equals(other.format)
                     && name.equals(other.name)
@@ -90,10 +92,10 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    /** The position of a run's row, and whether all properties held. */
+    /** The position of a run's row in the file, and whether all properties held in that run. */
     record Row(int run, boolean held, long offset, int length) {
         /** Reads the JSON of the row from its file. */
-        String json(RandomAccessFile file) throws IOException {
+        String readJson(RandomAccessFile file) throws IOException {
             byte[] bytes = new byte[length];
             file.seek(offset);
             file.readFully(bytes);
@@ -104,7 +106,7 @@ final class ShardFile implements AutoCloseable {
     /**
      * The complete lines of a file.
      *
-     * @param head null if it is missing
+     * @param head the header, or null if the file has no complete header yet
      */
     record Content(Head head, List<Row> rows, long bytes) {}
 
@@ -145,7 +147,7 @@ final class ShardFile implements AutoCloseable {
             throw new IllegalArgumentException(file + " has runs of another build of the program, whose results may"
                     + " differ; choose another --out, or delete the file to run all again");
         }
-        content.rows().forEach(row -> done.set(shard.place(row.run())));
+        content.rows().forEach(row -> done.set(shard.indexOf(row.run())));
         channel.truncate(content.bytes());
         channel.position(content.bytes());
         if (content.head() == null) {
@@ -153,20 +155,23 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    /** The runs that have a row, by their index in the shard; {@link #append} does not add to it. */
-    BitSet done() {
+    /**
+     * Returns the set of runs that had a row when the file was opened, by their index in the shard. {@link #append}
+     * does not update the set.
+     */
+    BitSet completedRuns() {
         return done;
     }
 
     /** Appends a row. Once this method returns, the row survives a kill of the process. */
     synchronized void append(String json) throws IOException {
-        ByteBuffer line = StandardCharsets.UTF_8.encode(json + '\t' + checksum(json) + '\n');
+        ByteBuffer line = StandardCharsets.UTF_8.encode(json + '\t' + computeChecksum(json) + '\n');
         while (line.hasRemaining()) {
             channel.write(line);
         }
     }
 
-    static String checksum(String content) {
+    static String computeChecksum(String content) {
         CRC32 crc = new CRC32();
         crc.update(content.getBytes(StandardCharsets.UTF_8));
         return HexFormat.of().toHexDigits((int) crc.getValue());
@@ -188,11 +193,11 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    /** Reads only the head of a file; null if it has none that this version reads. */
-    static Head headOf(Path file) {
+    /** Reads only the header of a file. Returns null if the file has no header that this version can read. */
+    static Head readHead(Path file) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            String line = line(in, file);
-            return head(file, line.substring(0, Math.max(0, line.lastIndexOf('\t'))));
+            String line = readLine(in, file);
+            return parseHead(file, line.substring(0, Math.max(0, line.lastIndexOf('\t'))));
         } catch (IOException | IllegalArgumentException e) {
             return null;
         }
@@ -204,10 +209,10 @@ final class ShardFile implements AutoCloseable {
         List<Row> rows = new ArrayList<>();
         long offset = 0;
         while (true) {
-            String line = line(in, file);
+            String line = readLine(in, file);
             int tab = line.lastIndexOf('\t');
             String json = line.substring(0, Math.max(0, tab));
-            if (tab < 0 || !line.substring(tab + 1).equals(checksum(json) + '\n')) {
+            if (tab < 0 || !line.substring(tab + 1).equals(computeChecksum(json) + '\n')) {
                 if (in.read() >= 0) {
                     throw new IllegalArgumentException(file + ", line " + (rows.size() + (head == null ? 1 : 2))
                             + " is damaged; delete the file and run this shard again");
@@ -215,7 +220,7 @@ final class ShardFile implements AutoCloseable {
                 return new Content(head, rows, offset);
             }
             if (head == null) {
-                head = head(file, json);
+                head = parseHead(file, json);
             } else {
                 int run = Integer.parseInt(json.substring("{\"i\":".length(), json.indexOf(',')));
                 int length = json.getBytes(StandardCharsets.UTF_8).length;
@@ -225,20 +230,20 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    private static Head head(Path file, String json) {
+    private static Head parseHead(Path file, String json) {
         try {
             Head head = JSON.readValue(json, Head.class);
             if (FORMAT.equals(head.format())) {
                 return head;
             }
         } catch (JsonProcessingException e) {
-            // not the head of a shard: rejected below
+            // The line is not a shard header, which is reported below.
         }
         throw new IllegalArgumentException(file + " is not a shard file that this version can read");
     }
 
-    /** Reads a line with its line feed, which the last one may lack. */
-    private static String line(InputStream in, Path file) throws IOException {
+    /** Reads a line including its line feed. The last line of a file may have none. */
+    private static String readLine(InputStream in, Path file) throws IOException {
         ByteArrayOutputStream line = new ByteArrayOutputStream(1_024);
         int next;
         do {

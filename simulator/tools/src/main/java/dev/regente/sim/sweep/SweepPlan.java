@@ -24,9 +24,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Defines which scenario and seed each run of a sweep uses. Runs are numbered from zero: the seed varies fastest, then
- * the last axis, then the one before it. Run {@code i} depends only on the scenario, the grid and {@code i}, not on
- * shards, cores or machines. Every grid point uses the same seeds, so that points can be compared pairwise.
+ * Defines which scenario and seed each run of a sweep uses. A sweep varies some settings, called axes. Each combination
+ * of their values is a point, and all points together are the grid.
+ *
+ * <p>Runs are numbered from zero: the seed varies fastest, then the last axis, then the one before it. Run {@code i}
+ * depends only on the scenario, the grid and {@code i}, not on how the sweep is split over cores or machines. Every
+ * point uses the same seeds, so that points can be compared pairwise.
  */
 public final class SweepPlan {
     private static final int MAX_RUNS = 1_000_000_000;
@@ -45,8 +48,8 @@ public final class SweepPlan {
     /**
      * Creates a plan.
      *
-     * @param settings for all runs; they override the scenario
-     * @param sweep the grid, or null for that of the scenario
+     * @param settings settings that override the scenario's in all runs
+     * @param sweep the axes and seeds, or null to use those that the scenario defines
      */
     public SweepPlan(ScenarioSource source, List<ScenarioSetting> settings, Sweep sweep) {
         this.source = source;
@@ -64,13 +67,13 @@ public final class SweepPlan {
         }
         this.runs = (int) count;
         this.sweep.axes().forEach(this::checkForDecimalCommas);
-        Map<String, String> own = checkPoints();
+        Map<String, String> own = validatePointsAndDigestKernels();
         if (source.files() != null) {
-            source.files().texts().forEach((file, text) -> own.put("file " + file, digestOf(text)));
+            source.files().texts().forEach((file, text) -> own.put("file " + file, computeDigest(text)));
         }
-        this.digest = digestOf(base.digest() + this.sweep + (own.isEmpty() ? "" : own));
-        this.gridDigest = digestOf(base.with(Sweep.NONE).digest() + this.sweep.axes() + own);
-        this.program = CodeChecksum.checksum(scenario(0));
+        this.digest = computeDigest(base.digest() + this.sweep + (own.isEmpty() ? "" : own));
+        this.gridDigest = computeDigest(base.with(Sweep.NONE).digest() + this.sweep.axes() + own);
+        this.program = CodeChecksum.compute(createScenario(0));
     }
 
     /** Warns about a probable decimal comma: commas separate values, so {@code 0,5%} means the two values 0 and 5%. */
@@ -85,23 +88,24 @@ public final class SweepPlan {
     }
 
     /**
-     * Checks that every point is a valid scenario: a fault may name a node that a smaller cluster does not have.
+     * Checks that every point yields a valid scenario, and collects warnings. A point can be invalid, for example, if a
+     * fault names a node that a smaller cluster does not have.
      *
-     * @return the digests of the user's own kernels, so that a changed kernel does not continue the sweep of the old
-     *     one
+     * @return the digests of user-written kernels. They become part of the sweep's digest, so that a sweep is not
+     *     resumed after a kernel has changed
      */
-    private Map<String, String> checkPoints() {
+    private Map<String, String> validatePointsAndDigestKernels() {
         Map<String, String> kernels = new TreeMap<>();
-        String profiting = null;
+        String advantaged = null;
         String waiting = null;
         for (int point = 0; point < sweep.points(); point++) {
             try {
-                List<ScenarioSetting> here = settings(point);
+                List<ScenarioSetting> here = collectSettings(point);
                 Scenario scenario = source.scenario(here);
                 warnings.addAll(source.findIgnoredSettings(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
-                if (profiting == null && Fairness.benefitsFromClosedConnections(scenario)) {
-                    profiting = algorithm;
+                if (advantaged == null && Fairness.benefitsFromClosedConnections(scenario)) {
+                    advantaged = algorithm;
                 } else if (waiting == null && Fairness.waitsForTimeout(scenario)) {
                     waiting = algorithm;
                 }
@@ -118,36 +122,40 @@ public final class SweepPlan {
                                         .digest()
                                         .substring(0, DIGITS)));
             } catch (ScenarioException e) {
-                throw new ScenarioException("the sweep's point " + values(point) + ": " + e.getMessage());
+                throw new ScenarioException("the sweep's point " + labelsAt(point) + ": " + e.getMessage());
             }
         }
-        if (profiting != null && waiting != null) {
-            warnings.add(Fairness.warning(profiting, waiting));
+        if (advantaged != null && waiting != null) {
+            warnings.add(Fairness.formatWarning(advantaged, waiting));
         }
         return kernels;
     }
 
-    private static String digestOf(String text) {
+    private static String computeDigest(String text) {
         return Sha256.of(text.getBytes(StandardCharsets.UTF_8)).substring(0, DIGITS);
     }
 
-    /** The name of the scenario. */
+    /** Returns the name of the scenario. */
     public String name() {
         return base.name();
     }
 
-    /** The scenario with its settings and the grid, as canonical YAML: everything to repeat the sweep. */
-    String text() {
-        List<Sweep.Axis> axes = sweep.axes().stream().map(this::withFiles).toList();
+    /**
+     * Returns the scenario with its settings and grid as canonical YAML, which is all that is needed to repeat the
+     * sweep.
+     */
+    String toYaml() {
+        List<Sweep.Axis> axes = sweep.axes().stream().map(this::inlineDataFiles).toList();
         String text = ScenarioYaml.write(base.with(new Sweep(axes, sweep.firstSeed(), sweep.lastSeed())));
-        return ScenarioYaml.write(ScenarioYaml.read("the sweep", text)); // with the full names of its axes
+        // Reading the text back and writing it again expands abbreviated axis names.
+        return ScenarioYaml.write(ScenarioYaml.read("the sweep", text));
     }
 
     /**
      * Returns the axis with references to data files replaced by their content. Its points keep the file names as
      * labels.
      */
-    private Sweep.Axis withFiles(Sweep.Axis axis) {
+    private Sweep.Axis inlineDataFiles(Sweep.Axis axis) {
         Set<String> files =
                 source.files() == null ? Set.of() : source.files().texts().keySet();
         List<String> values = new ArrayList<>();
@@ -162,62 +170,65 @@ public final class SweepPlan {
         return new Sweep.Axis(axis.key(), values, axis.names());
     }
 
-    /** The number of runs. */
+    /** Returns the total number of runs. */
     public int runs() {
         return runs;
     }
 
-    /** A digest of the scenario, the settings and the grid, which identifies the sweep. */
+    /** Returns a digest of the scenario, the settings and the grid, which identifies the sweep. */
     public String digest() {
         return digest;
     }
 
-    /** A digest of all but the seeds: sweeps that share it have the same scenario at each point. */
+    /**
+     * Returns a digest of everything except the range of seeds. Sweeps with the same grid digest run the same scenario
+     * at each point.
+     */
     String gridDigest() {
         return gridDigest;
     }
 
-    /** The number of points of the grid. */
-    int points() {
+    /** Returns the number of points in the grid. */
+    int pointCount() {
         return (int) sweep.points();
     }
 
-    /** Returns the number of the run with this seed at this point; -1 if the sweep has no such seed. */
-    int run(int point, long seed) {
+    /** Returns the number of the run with this seed at this point, or -1 if the sweep has no such seed. */
+    int findRunNumber(int point, long seed) {
         return seed < sweep.firstSeed() || seed > sweep.lastSeed()
                 ? -1
                 : (int) (point * sweep.seeds() + (seed - sweep.firstSeed()));
     }
 
-    /** A checksum of the code that computes the runs. */
-    String program() {
+    /** Returns a checksum of the code that computes the runs. */
+    String codeChecksum() {
         return program;
     }
 
     /** Returns the point of the grid for run {@code i}. */
-    public int point(int i) {
+    public int pointOfRun(int i) {
         return (int) (i / sweep.seeds());
     }
 
     /** Returns the seed of run {@code i}. */
-    public long seed(int i) {
+    public long seedOfRun(int i) {
         return sweep.firstSeed() + i % sweep.seeds();
     }
 
     /**
-     * Warnings about settings without effect, and about code of the user's own kernels that may make runs depend on
-     * more than {@code i}.
+     * Returns warnings about settings that have no effect, unfair comparisons, and user-written kernels that may be
+     * non-deterministic.
      */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
 
-    /** Returns the name of each axis' value at a point, in the order of the axes. */
-    public Map<String, String> values(int point) {
-        return at(point, Sweep.Axis::names);
+    /** Returns the label of each axis's value at a point, in the order of the axes. */
+    public Map<String, String> labelsAt(int point) {
+        return selectAtPoint(point, Sweep.Axis::names);
     }
 
-    private Map<String, String> at(int point, Function<Sweep.Axis, List<String>> valuesOrNames) {
+    private Map<String, String> selectAtPoint(int point, Function<Sweep.Axis, List<String>> valuesOrNames) {
         Map<String, String> found = new LinkedHashMap<>();
         long period = sweep.points();
         for (Sweep.Axis axis : sweep.axes()) {
@@ -228,14 +239,17 @@ public final class SweepPlan {
         return found;
     }
 
-    /** Returns the scenario at a point, with the seed in its file. */
-    public Scenario scenario(int point) {
-        return source.scenario(settings(point));
+    /**
+     * Creates the scenario for a point. It still has the seed from the scenario file, which the caller replaces for
+     * each run.
+     */
+    public Scenario createScenario(int point) {
+        return source.scenario(collectSettings(point));
     }
 
-    private List<ScenarioSetting> settings(int point) {
+    private List<ScenarioSetting> collectSettings(int point) {
         List<ScenarioSetting> all = new ArrayList<>(settings);
-        at(point, Sweep.Axis::values).forEach((key, value) -> all.add(new ScenarioSetting(key, value)));
+        selectAtPoint(point, Sweep.Axis::values).forEach((key, value) -> all.add(new ScenarioSetting(key, value)));
         return all;
     }
 }

@@ -13,7 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes a run as a line of JSON: its point of the grid, and its report, with the lengths of lists. */
+/**
+ * Formats the result of one run of a sweep as a line of JSON. The line holds the run's parameter values and its {@link
+ * RunReport}, in which each list is replaced by its length.
+ */
 final class SweepRow {
     // Uses Jackson's own double formatting: JDK versions differ in theirs, and merged files must be identical.
     private static final ObjectMapper JSON = JsonMapper.builder()
@@ -22,7 +25,7 @@ final class SweepRow {
 
     private SweepRow() {}
 
-    static String json(int run, Map<String, String> point, ScenarioRun.Outcome outcome) throws IOException {
+    static String toJson(int run, Map<String, String> point, ScenarioRun.Outcome outcome) throws IOException {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("i", run);
         row.put("point", point);
@@ -36,12 +39,12 @@ final class SweepRow {
         row.put(
                 "expectations",
                 outcome.expectations().stream().filter(each -> !each.held()).count());
-        row.put("firstViolation", first(outcome.violations(), outcome));
-        row.put("firstFinding", first(outcome.findings(), outcome));
+        row.put("firstViolation", findFirstProperty(outcome.violations(), outcome));
+        row.put("firstFinding", findFirstProperty(outcome.findings(), outcome));
         return JSON.writeValueAsString(row);
     }
 
-    private static String first(List<Violation> violations, ScenarioRun.Outcome outcome) {
+    private static String findFirstProperty(List<Violation> violations, ScenarioRun.Outcome outcome) {
         return violations.isEmpty()
                 ? null
                 : NodeLabels.of(outcome.scenario()).text(violations.get(0).property());

@@ -14,25 +14,27 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * Runs one shard of a sweep on several cores. Runs share no state.
+ * Executes the runs of one shard (one part of a sweep) in parallel. Runs share no state.
  *
- * @param file the file for the rows
+ * @param file the result file, to which one row per run is appended
  * @param failures the directory for failing runs
  * @param keep the maximum number of failing runs to save
- * @param jobs the number of runs at the same time
+ * @param jobs the number of runs to execute in parallel
  */
 public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures, int keep, int jobs) {
     /**
      * The progress of a shard.
      *
-     * @param before the number of runs that were done when this process started, also in a sweep with other seeds
+     * @param before the number of runs whose results already existed when this process started, including those copied
+     *     from a sweep with another range of seeds
      * @param done the number of runs that are done, including {@code before}
      * @param failed the number of runs of this process that failed
      */
     public record Progress(int before, int done, int total, int failed) {}
 
     /**
-     * Runs the missing runs. After an error, the file has the rows of all runs that ended.
+     * Executes the runs that have no result in the file yet. If an error occurs, the file keeps the results of all runs
+     * that finished.
      *
      * @param listener receives the progress after each run, on the thread of the run
      * @return the progress at the end
@@ -41,7 +43,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         try (ShardFile rows = ShardFile.open(file, plan, shard);
                 Workers workers = new Workers(jobs)) {
             EarlierRuns.copy(plan, shard, file, rows);
-            Work work = new Work(rows, listener);
+            SharedWork work = new SharedWork(rows, listener);
             workers.all(jobs, worker -> {
                 work.run();
                 return worker;
@@ -51,12 +53,12 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
     }
 
     /** Returns the number of failed runs in a file. */
-    public static long failed(Path file) throws IOException {
+    public static long countFailedRuns(Path file) throws IOException {
         return ShardFile.read(file).rows().stream().filter(row -> !row.held()).count();
     }
 
     /** The state that the threads share. */
-    private final class Work {
+    private final class SharedWork {
         private final ShardFile rows;
         private final Consumer<Progress> listener;
         private final int before;
@@ -64,27 +66,29 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         private final AtomicInteger finished = new AtomicInteger();
         private final AtomicInteger failed = new AtomicInteger();
 
-        Work(ShardFile rows, Consumer<Progress> listener) {
+        SharedWork(ShardFile rows, Consumer<Progress> listener) {
             this.rows = rows;
             this.listener = listener;
-            this.before = rows.done().cardinality();
+            this.before = rows.completedRuns().cardinality();
         }
 
         Progress progress() {
-            return new Progress(before, before + finished.get(), shard.size(plan.runs()), failed.get());
+            return new Progress(before, before + finished.get(), shard.countRuns(plan.runs()), failed.get());
         }
 
         void run() {
             int point = -1;
             Scenario scenario = null;
-            for (int place = next.getAndIncrement(); place < shard.size(plan.runs()); place = next.getAndIncrement()) {
-                int run = shard.run(place);
-                if (!rows.done().get(place)) {
-                    if (plan.point(run) != point) {
-                        point = plan.point(run);
-                        scenario = plan.scenario(point);
+            for (int place = next.getAndIncrement();
+                    place < shard.countRuns(plan.runs());
+                    place = next.getAndIncrement()) {
+                int run = shard.runAt(place);
+                if (!rows.completedRuns().get(place)) {
+                    if (plan.pointOfRun(run) != point) {
+                        point = plan.pointOfRun(run);
+                        scenario = plan.createScenario(point);
                     }
-                    runOne(run, scenario.withSeed(plan.seed(run)));
+                    runOne(run, scenario.withSeed(plan.seedOfRun(run)));
                     listener.accept(progress());
                 }
             }
@@ -93,7 +97,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
         private void runOne(int run, Scenario scenario) {
             ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run(Choices.unrecorded(scenario.seed()));
             try {
-                rows.append(SweepRow.json(run, plan.values(plan.point(run)), outcome));
+                rows.append(SweepRow.toJson(run, plan.labelsAt(plan.pointOfRun(run)), outcome));
                 if (!outcome.held() && failed.incrementAndGet() <= keep) {
                     ScenarioRun.Outcome again = new ScenarioRun(scenario).run();
                     RunFiles.save(

@@ -23,7 +23,7 @@ final class DurableRecords {
         this.store = store;
     }
 
-    /** Returns the records that became durable with this event of the node, oldest first. */
+    /** Processes the node's next event, and returns the records that became durable with it, oldest first. */
     List<Value> advance(Occurrence o, World world) {
         int count = 0;
         if (o.event() instanceof Event.Durable<?> durable) {
@@ -51,7 +51,7 @@ final class DurableRecords {
                 ? -1
                 : pending.stream().map(Occurrence.Written::record).toList().indexOf(found);
         if (at < 0) {
-            throw new Recording.OutsideModel("the model has no disks that lose durable records");
+            throw new Recording.UnsupportedByModelException("the model has no disks that lose durable records");
         }
         return at + 1;
     }

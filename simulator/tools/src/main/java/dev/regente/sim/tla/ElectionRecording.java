@@ -21,17 +21,29 @@ import java.util.TreeMap;
  * already contain it.
  */
 final class ElectionRecording extends Recording {
-    /** The largest term; the model keeps a table of all terms in each state. */
+    /**
+     * The largest term that can be validated. It is limited because each state of the model contains a table of all
+     * terms.
+     */
     private static final int MAX_TERM = 1_000;
 
-    /** The part of a node's state that the model has too, under the model's names. */
+    /**
+     * The part of a node's state that also exists in the model. The components have the names of the model's variables.
+     *
+     * @param pT the highest term in which the node has voted
+     * @param pTo the candidate that received that vote
+     * @param aT the highest term whose heartbeat the node has acknowledged
+     * @param aL the leader of that term
+     * @param lt the term that the node has won, or 0
+     * @param token the node's fencing token, or 0 if it is not the active leader
+     */
     private record State(long pT, NodeId pTo, long aT, NodeId aL, long lt, long token) {
-        State with(TermRecord record) {
+        State withRecord(TermRecord record) {
             return new State(
                     record.promisedTerm(), record.promisedTo(), record.ackedTerm(), record.ackedLeader(), lt, token);
         }
 
-        State leading(long term, long held) {
+        State withLeadership(long term, long held) {
             return new State(pT, pTo, aT, aL, term, held);
         }
     }
@@ -45,7 +57,7 @@ final class ElectionRecording extends Recording {
         final Map<Integer, Integer> boots = new TreeMap<>();
         /**
          * The steps recorded since the node's state last changed. Repeating one has no effect in the model, so repeats
-         * are dropped. Never iterated.
+         * are dropped.
          */
         final Set<List<Object>> taken = new HashSet<>();
 
@@ -57,13 +69,13 @@ final class ElectionRecording extends Recording {
     private long highestTerm = 1;
     private long restarts;
 
-    private Node node(NodeId id) {
+    private Node getOrCreateNode(NodeId id) {
         return nodes.computeIfAbsent(id, any -> new Node());
     }
 
     @Override
     void observe(Occurrence o, World world) {
-        Node node = node(o.node());
+        Node node = getOrCreateNode(o.node());
         State before = node.state;
         List<List<Object>> steps = new ArrayList<>();
         if (o.kind() == Occurrence.Kind.STARTED && world.incarnation(o.node()) > 1) {
@@ -71,7 +83,7 @@ final class ElectionRecording extends Recording {
             node.taken.clear();
             steps.add(List.of("Restart"));
         }
-        List<List<Object>> sent = stepsForSentMessages(o, node, world);
+        List<List<Object>> sent = translateSentMessages(o, node, world);
         for (Value record : node.disk.advance(o, world)) {
             addRecordStep(o.node(), TermRecord.fromValue(record), sent, steps);
         }
@@ -84,7 +96,7 @@ final class ElectionRecording extends Recording {
         }
         steps.removeIf(step -> !node.taken.add(step));
         if (!steps.isEmpty() || !node.state.equals(before)) {
-            add(new Event(o, steps, Tla.fields("state", node.state)));
+            add(new Event(o, steps, Tla.createFields("state", node.state)));
         }
     }
 
@@ -94,29 +106,29 @@ final class ElectionRecording extends Recording {
      */
     private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
-            throw new OutsideModel("the model has no disks that replace a lost one");
+            throw new UnsupportedByModelException("the model has no disks that replace a lost one");
         }
-        Node node = node(id);
+        Node node = getOrCreateNode(id);
         State before = node.state;
-        node.state = before.with(record);
+        node.state = before.withRecord(record);
         boolean isAnswered = sent.stream()
                 .anyMatch(step -> step.get(0).equals("Grant") || step.get(0).equals("Ack"));
         if (!node.state.equals(before) && !isAnswered) {
             boolean campaigns = id.equals(record.promisedTo()) && record.promisedTerm() > before.pT();
             steps.add(
                     campaigns
-                            ? List.of("Campaign", term(record.promisedTerm()))
-                            : List.of("GrantOrAck", record.ackedLeader(), term(record.ackedTerm())));
+                            ? List.of("Campaign", checkAndTrackTerm(record.promisedTerm()))
+                            : List.of("GrantOrAck", record.ackedLeader(), checkAndTrackTerm(record.ackedTerm())));
         }
     }
 
     /** Adds the leader's steps and the steps of the sent messages, in the order in which the kernel performs them. */
     private void addLeaderSteps(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
-        Node node = node(o.node());
+        Node node = getOrCreateNode(o.node());
         long term = leader.num("leadTerm");
         if (term != node.state.lt() && term > 0) {
             node.ownAck = null;
-            steps.add(List.of("Win", term(term)));
+            steps.add(List.of("Win", checkAndTrackTerm(term)));
         }
         steps.addAll(sent);
         for (Value ack : leader.seq("acks")) {
@@ -130,40 +142,40 @@ final class ElectionRecording extends Recording {
                 steps.add(List.of("Activate", elected.token()));
             }
         }
-        node.state = node.state.leading(term, leader.num("token"));
+        node.state = node.state.withLeadership(term, leader.num("token"));
     }
 
-    private List<List<Object>> stepsForSentMessages(Occurrence o, Node node, World world) {
+    private List<List<Object>> translateSentMessages(Occurrence o, Node node, World world) {
         List<List<Object>> steps = new ArrayList<>();
         for (Occurrence.Sent sent : o.sent()) {
             ElectionMessage message = (ElectionMessage) sent.message();
             node.boots.put(message.boot(), world.incarnation(o.node()) - 1);
             if (message.body() instanceof ElectionMessage.Vote vote) {
-                steps.add(List.of("SendVote", term(vote.term())));
+                steps.add(List.of("SendVote", checkAndTrackTerm(vote.term())));
             } else if (message.body() instanceof ElectionMessage.VoteGranted granted) {
-                int boot = node(sent.to()).boots.getOrDefault(granted.toBoot(), 0);
-                steps.add(List.of("Grant", sent.to(), term(granted.term()), boot));
+                int boot = getOrCreateNode(sent.to()).boots.getOrDefault(granted.toBoot(), 0);
+                steps.add(List.of("Grant", sent.to(), checkAndTrackTerm(granted.term()), boot));
             } else if (message.body() instanceof ElectionMessage.Heartbeat beat) {
-                steps.add(List.of("SendHeartbeat", term(beat.term())));
+                steps.add(List.of("SendHeartbeat", checkAndTrackTerm(beat.term())));
             } else if (message.body() instanceof ElectionMessage.HeartbeatAck ack) {
-                steps.add(List.of("Ack", sent.to(), term(ack.term())));
+                steps.add(List.of("Ack", sent.to(), checkAndTrackTerm(ack.term())));
             } else if (message.body() instanceof ElectionMessage.HandOff handOff && handOff.nextTerm() > 0) {
-                steps.add(List.of("Bequeath", sent.to(), term(handOff.nextTerm())));
+                steps.add(List.of("Bequeath", sent.to(), checkAndTrackTerm(handOff.nextTerm())));
             }
         }
         return steps;
     }
 
-    private long term(long term) {
+    private long checkAndTrackTerm(long term) {
         if (term > MAX_TERM) {
-            throw new OutsideModel("terms above " + MAX_TERM + " are not validated");
+            throw new UnsupportedByModelException("terms above " + MAX_TERM + " are not validated");
         }
         highestTerm = Math.max(highestTerm, term);
         return term;
     }
 
     @Override
-    Map<String, Long> limits() {
+    Map<String, Long> requiredConstants() {
         return Map.of("MaxT", highestTerm, "MaxRestart", restarts);
     }
 }

@@ -24,9 +24,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A model, and the TLA+ module that maps the events of kernels to its steps.
+ * A TLA+ model together with the module that maps the simulator's events to the model's steps. Trace validation checks
+ * runs against it.
  *
- * @param description what the runs are checked against, for a report
+ * @param description a description of the model, for the report
  * @param files the text of each module, by the name of its file
  */
 public record Mapping(
@@ -35,11 +36,17 @@ public record Mapping(
         Map<String, String> files,
         String configuration,
         Supplier<Recording> recordings) {
-    /** Keeps the sum of two times within the 32 bits of TLC. */
+    /**
+     * The longest lease, in ticks of the model's clock. The limit keeps the sum of two times within the 32-bit integers
+     * of the model checker TLC.
+     */
     private static final long MAX_LEASE_TICKS = 1_000_000_000;
 
-    /** The statements of a {@code .cfg} file that would hide steps of the model, or replace a part of the check. */
-    private static final Pattern FALSIFYING =
+    /**
+     * Matches the statements that a user's {@code .cfg} file must not contain, because they would hide steps of the
+     * model or replace a part of the check.
+     */
+    private static final Pattern FORBIDDEN_STATEMENTS =
             Pattern.compile("\\b(?:(?:ACTION[_-])?CONSTRAINTS?|SYMMETRY|VIEW|INIT|NEXT"
                     + "|SPECIFICATION)\\b|\\b(?:Next|vars)(?=\\s*(?:<-|=))");
 
@@ -47,27 +54,27 @@ public record Mapping(
     private static final Pattern IMPORTS =
             Pattern.compile("(?<!==\\s{0,40}|LOCAL\\s{1,9})\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+){0,99})");
 
-    /** The head of a definition at the start of a line; those of a {@code LET} are indented. */
+    /** Matches the start of a top-level definition. Definitions inside a {@code LET} are indented and do not match. */
     private static final Pattern DEFINITION = Pattern.compile("(?m)^(?:LOCAL +)?(\\w+) *(?:[(\\[][^=\\n]*)?==");
 
     private static final Pattern STATE = Pattern.compile("\\.\\s*state\\b");
 
-    /** Reads a user's mapping, its {@code .cfg} file, and the modules beside it. */
+    /** Reads a user's mapping, its {@code .cfg} file, and all other modules in the same directory. */
     public static Mapping read(Path file) throws IOException {
         String name = String.valueOf(file.getFileName());
-        if (!name.matches("\\w+\\.tla") || name.equals(Validation.MODULE + ".tla")) {
+        if (!name.matches("\\w+\\.tla") || name.equals(TraceValidation.MODULE + ".tla")) {
             throw new IllegalArgumentException("a mapping must be a TLA+ module like VoteTrace.tla, not " + file);
         }
         String module = name.substring(0, name.length() - ".tla".length());
-        Map<String, String> files = new TreeMap<>(Map.of(name, text(file)));
+        Map<String, String> files = new TreeMap<>(Map.of(name, readFile(file)));
         try (Stream<Path> beside = Files.list(file.toAbsolutePath().getParent())) {
             for (Path each :
                     beside.filter(path -> path.toString().endsWith(".tla")).toList()) {
-                files.put(each.getFileName().toString(), text(each));
+                files.put(each.getFileName().toString(), readFile(each));
             }
         }
-        String configuration = text(file.resolveSibling(module + ".cfg"));
-        Matcher falsifying = FALSIFYING.matcher(code(configuration));
+        String configuration = readFile(file.resolveSibling(module + ".cfg"));
+        Matcher falsifying = FORBIDDEN_STATEMENTS.matcher(stripCommentsAndStrings(configuration));
         if (falsifying.find()) {
             throw new IllegalArgumentException(module + ".cfg sets " + falsifying.group()
                     + ", which would falsify the verdict; keep only the constants in this file");
@@ -76,7 +83,7 @@ public record Mapping(
     }
 
     /** Returns a module or configuration without its comments, which may be nested, and without its strings. */
-    private static String code(String text) {
+    private static String stripCommentsAndStrings(String text) {
         StringBuilder code = new StringBuilder();
         int depth = 0;
         boolean inLineComment = false;
@@ -94,16 +101,16 @@ public record Mapping(
      */
     boolean defines(String pattern) {
         return Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern)
-                .matcher(allCode())
+                .matcher(collectCode())
                 .find();
     }
 
     /** Returns the code of the mapping and of the modules that it extends. */
-    private String allCode() {
+    private String collectCode() {
         List<String> modules = new ArrayList<>(List.of(module));
         StringBuilder all = new StringBuilder();
         for (int i = 0; i < modules.size(); i++) {
-            String code = code(files.getOrDefault(modules.get(i) + ".tla", ""));
+            String code = stripCommentsAndStrings(files.getOrDefault(modules.get(i) + ".tla", ""));
             all.append(code).append('\n');
             IMPORTS.matcher(code)
                     .results()
@@ -115,11 +122,11 @@ public record Mapping(
     }
 
     /**
-     * Whether {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of an
-     * event.
+     * Returns true if {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of
+     * an event.
      */
     public boolean comparesState() {
-        String code = allCode();
+        String code = collectCode();
         List<MatchResult> heads = DEFINITION.matcher(code).results().toList();
         Map<String, String> bodies = new TreeMap<>();
         for (int i = 0; i < heads.size(); i++) {
@@ -138,20 +145,20 @@ public record Mapping(
         return false;
     }
 
-    /** Whether the model has an action {@code Next}, against which each step is checked. */
+    /** Returns true if the model has an action {@code Next}, against which each step is checked. */
     public boolean hasNext() {
         return defines("Next\\s*==");
     }
 
     /** Reads a file as ISO 8859-1, which preserves its bytes whatever the real encoding is. */
-    private static String text(Path file) throws IOException {
+    private static String readFile(Path file) throws IOException {
         return Files.readString(file, StandardCharsets.ISO_8859_1);
     }
 
     /**
-     * Returns the shipped mapping for the kernels of a scenario.
+     * Returns the bundled mapping for the kernels of a scenario.
      *
-     * @throws ScenarioException if there is none, or its model does not describe the scenario
+     * @throws ScenarioException if there is no such mapping, or its model does not describe the scenario
      */
     public static Mapping of(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
@@ -169,23 +176,25 @@ public record Mapping(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
                 "the models have no node that runs under the id of another; leave that fault out");
-        String nodes = Tla.of(Set.copyOf(cluster.ids()));
+        String nodes = Tla.toExpression(Set.copyOf(cluster.ids()));
         boolean leased = cluster.safety().equals("leased");
         if (!cluster.algorithm().equals("database")) {
-            return shipped(
+            return createBundled(
                     "Election",
                     "Election.tla at the level tokens" + (leased ? ", which has no leases" : ""),
                     "Nodes = " + nodes + " Cands = " + nodes + " Leased = FALSE D = 0 Opt = {}",
                     ElectionRecording::new);
         }
         rejectIf(scenario.clocks().driftPpb() != 0, "Register.tla has no clock drift; use --set clocks.drift=0");
-        // times are rounded down to ticks; at leased, the margin of the leader's lease covers that
+        // Times are rounded down to ticks, so the model's lease gets one extra tick. At the level "leased" this is not
+        // needed, because the leader's lease has a safety margin.
         long lease = cluster.leaseNanos() / RegisterRecording.TICK_NANOS + (leased ? 0 : 1);
         rejectIf(lease > MAX_LEASE_TICKS, "a lease of more than 1000 s does not fit the integers of TLC");
-        return shipped(
+        return createBundled(
                 "Register",
                 "Register.tla at the level " + cluster.safety(),
-                "Nodes = " + nodes + " Leased = " + Tla.of(leased) + " D = " + lease + " Deletes = TRUE Strays = TRUE",
+                "Nodes = " + nodes + " Leased = " + Tla.toExpression(leased) + " D = " + lease
+                        + " Deletes = TRUE Strays = TRUE",
                 () -> new RegisterRecording(lease));
     }
 
@@ -195,15 +204,19 @@ public record Mapping(
         }
     }
 
-    private static Mapping shipped(String model, String description, String constants, Supplier<Recording> recordings) {
+    private static Mapping createBundled(
+            String model, String description, String constants, Supplier<Recording> recordings) {
         String module = model + "Trace";
-        Map<String, String> files =
-                Map.of(model + ".tla", resource(model + ".tla"), module + ".tla", resource("trace/" + module + ".tla"));
+        Map<String, String> files = Map.of(
+                model + ".tla",
+                readResource(model + ".tla"),
+                module + ".tla",
+                readResource("trace/" + module + ".tla"));
         return new Mapping(module, description, files, "CONSTANTS None = None Mut = {} " + constants, recordings);
     }
 
-    /** Returns a file of {@code docs/spec}. */
-    static String resource(String name) {
+    /** Reads a TLA+ file that the build has copied from {@code docs/spec} to the class path. */
+    static String readResource(String name) {
         return new String(Resources.bytes(Mapping.class, name), StandardCharsets.ISO_8859_1);
     }
 }

@@ -16,11 +16,12 @@ abstract class Recording implements Checker {
     static final int MAX_EVENTS = 200_000;
 
     /**
-     * An event of the run.
+     * An event of the run, prepared for the model checker TLC.
      *
      * @param index its number in the run
      * @param text its line in the simulator's trace
-     * @param steps the model's actions that it stands for, each a name and arguments; empty if TLC must find them
+     * @param steps the model's actions that correspond to the event, each as a list of its name and arguments; empty if
+     *     TLC must find them
      * @param fields further fields for the mapping, including {@code state}, the node's state after the event
      */
     record Event(
@@ -36,40 +37,40 @@ abstract class Recording implements Checker {
         }
 
         String toTla() {
-            Map<String, Object> all = Tla.fields("node", node);
+            Map<String, Object> all = Tla.createFields("node", node);
             if (!steps.isEmpty()) {
                 all.put("steps", steps);
             }
             all.putAll(fields);
-            return Tla.of(all);
+            return Tla.toExpression(all);
         }
     }
 
-    /** Thrown at a fault that the model does not describe. */
-    static final class OutsideModel extends RuntimeException {
-        OutsideModel(String what) {
+    /** Thrown when the run contains a fault that the model does not describe. Recording stops at that event. */
+    static final class UnsupportedByModelException extends RuntimeException {
+        UnsupportedByModelException(String what) {
             super(what, null, false, false);
         }
     }
 
     private final List<Event> events = new ArrayList<>();
-    private String outside;
+    private String stopReason;
 
-    /** Looks at an event of a node, and adds it if the model must account for it. */
+    /** Examines an event of a node, and records it with {@link #add} if it is relevant to the model. */
     abstract void observe(Occurrence occurrence, World world);
 
     /** Returns the minimum value that each constant of the model needs for this run. */
-    Map<String, Long> limits() {
+    Map<String, Long> requiredConstants() {
         return Map.of();
     }
 
     @Override
     public final void after(Occurrence occurrence, World world) {
-        if (outside == null && occurrence.node() != null && occurrence.failure() == null) {
+        if (stopReason == null && occurrence.node() != null && occurrence.failure() == null) {
             try {
                 observe(occurrence, world);
-            } catch (OutsideModel e) {
-                outside = "from event " + occurrence.index() + " at " + Trace.seconds(occurrence.atNanos(), 6)
+            } catch (UnsupportedByModelException e) {
+                stopReason = "from event " + occurrence.index() + " at " + Trace.seconds(occurrence.atNanos(), 6)
                         + " s on " + occurrence.node() + ": " + e.getMessage();
             }
         }
@@ -83,13 +84,13 @@ abstract class Recording implements Checker {
         events.add(event);
     }
 
-    /** The events for TLC; called once, after the run. */
+    /** Returns the recorded events. Call this once, after the run has ended. */
     List<Event> events() {
         return events;
     }
 
     /** Returns where and why recording stopped early, or empty if the whole run was recorded. */
-    final Optional<String> outside() {
-        return Optional.ofNullable(outside);
+    final Optional<String> stopReason() {
+        return Optional.ofNullable(stopReason);
     }
 }

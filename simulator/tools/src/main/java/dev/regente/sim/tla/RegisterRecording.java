@@ -22,32 +22,38 @@ final class RegisterRecording extends Recording {
     static final long TICK_NANOS = 1_000;
 
     /**
-     * The part of a candidate's state that the model also has, with the model's variable names. A row is the list of
-     * term, holder, process and version.
+     * The part of a candidate's state that also exists in the model. The components have the names of the model's
+     * variables. A row of the lease store is represented as a list of term, holder, process and version.
+     *
+     * @param know the row that the candidate last saw
+     * @param want the row that it is trying to write
+     * @param top the highest term that it knows of
+     * @param ver the highest row version that it knows of
+     * @param hold its fencing token, or 0 if it is not the leader
      */
     private record State(List<Object> know, List<Object> want, long top, long ver, long hold) {}
 
     private static final class Candidate {
-        State state = new State(FIRST, FIRST, 0, 0, 0);
-        /** The number of the oldest request that the candidate awaits an answer to; 0 if there is none. */
+        State state = new State(INITIAL_ROW, INITIAL_ROW, 0, 0, 0);
+        /** The number of the candidate's oldest unanswered request, or 0 if there is none. */
         long awaited;
-        /** The event that sent this request. */
+        /** The index of the event in which the request {@link #awaited} was sent. */
         long requestedAt;
 
         long clockOffset;
     }
 
-    private static final List<Object> FIRST = List.of(0L, 0, 0L, 0L);
+    private static final List<Object> INITIAL_ROW = List.of(0L, 0, 0L, 0L);
 
     private final long leaseTicks;
     private final DurableRecords disk = new DurableRecords("row");
     private final Map<NodeId, Candidate> candidates = new TreeMap<>();
     /** Maps the random identity of each process to its number in the model. */
     private final Map<Long, Long> processes = new TreeMap<>();
-    /** The event of the store that sent each answer, by the number of the message. */
+    /** For each answer of the lease store, by message number, the event in which the store sent it. */
     private final Map<Long, Event> answers = new TreeMap<>();
 
-    private List<Object> row = FIRST;
+    private List<Object> row = INITIAL_ROW;
     private long restarts;
     private long highestVersion;
     private long highestFloor;
@@ -75,11 +81,11 @@ final class RegisterRecording extends Recording {
             if (written.isHolderUnknown()) {
                 processes.put(written.identity(), ++restarts);
             }
-            row = row(written);
+            row = toModelRow(written);
             steps.add(written.isHolderUnknown() ? List.of("Delete") : List.of("Write", row));
         }
         if (!steps.isEmpty() || !o.sent().isEmpty()) {
-            Event event = new Event(o, steps, Tla.fields("state", Tla.fields("row", row)));
+            Event event = new Event(o, steps, Tla.createFields("state", Tla.createFields("row", row)));
             o.sent().forEach(answer -> answers.put(answer.number(), event));
             add(event);
         }
@@ -99,14 +105,14 @@ final class RegisterRecording extends Recording {
         }
         Candidate node = candidates.get(o.node());
         if (offset != node.clockOffset) {
-            throw new OutsideModel("the model has no clocks that drift, jump or stop");
+            throw new UnsupportedByModelException("the model has no clocks that drift, jump or stop");
         }
         Value.Rec saved = (Value.Rec) world.kernel(o.node(), o.part()).save();
         Value.Rec roles = saved.rec("roles");
         Value.Rec access = roles.rec("access");
         State after = new State(
-                row(access.get("row")),
-                row(access.get("wanted")),
+                toModelRow(access.get("row")),
+                toModelRow(access.get("wanted")),
                 access.num("highestTerm"),
                 access.num("highestVersion"),
                 roles.rec("lead").num("token"));
@@ -117,7 +123,7 @@ final class RegisterRecording extends Recording {
         if (!steps.isEmpty() || !after.equals(node.state)) {
             long endNanos = roles.rec("lead").num("endNanos") - offset;
             long lease = after.hold() == 0 ? 0 : Math.max(0, endNanos / TICK_NANOS - o.atNanos() / TICK_NANOS);
-            add(new Event(o, steps, Tla.fields("state", after, "lease", lease)));
+            add(new Event(o, steps, Tla.createFields("state", after, "lease", lease)));
         }
         highestVersion = Math.max(highestVersion, after.ver());
         node.state = after;
@@ -135,19 +141,20 @@ final class RegisterRecording extends Recording {
         Body body = message == null ? null : message.body();
         boolean isNews = !after.know().equals(node.state.know());
         if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
-            // Only on receipt is it known which of the in-flight answers corresponds to the model's.
+            // Several answers may be in flight, and only now is it known which one the candidate uses. The model's
+            // Answer step is therefore added to the sending event afterwards.
             Event sent = answers.get(o.messageNumber());
             if (sent.index() < node.requestedAt && answer.request() >= node.awaited) {
-                steps.add(List.of(
-                        "Stray", row(answer.row()))); // answers an earlier process's request with the same number
+                // This answers a request that had the same number but was sent before the candidate restarted.
+                steps.add(List.of("Stray", toModelRow(answer.row())));
             } else {
                 sent.steps().add(List.of("Answer", o.node()));
             }
             steps.add(List.of("Learn"));
         } else if (body instanceof ElectionMessage.HoldsRow held && (isNews || after.hold() != node.state.hold())) {
-            steps.add(List.of("Hear", row(held.row())));
+            steps.add(List.of("Hear", toModelRow(held.row())));
         } else if (body instanceof ElectionMessage.ReleasesRow released && isNews) {
-            steps.add(List.of("HearRelease", o.from(), processes.get(message.identity()), row(released.row())));
+            steps.add(List.of("HearRelease", o.from(), processes.get(message.identity()), toModelRow(released.row())));
         } else if (after.top() > node.state.top()) {
             highestFloor = Math.max(highestFloor, after.top());
             steps.add(List.of("Raise", after.top()));
@@ -165,9 +172,10 @@ final class RegisterRecording extends Recording {
                     && change.next() != null) {
                 List<Object> write = List.of(change.next().holder() == null ? "Release" : "Hold");
                 if (writes.isEmpty()) {
-                    writes.add(write); // one release may send two requests
+                    // Add this step only once, although releasing the lease may send two requests.
+                    writes.add(write);
                 }
-                writes.add(List.of("SendWrite", row(change.expected()), row(change.next())));
+                writes.add(List.of("SendWrite", toModelRow(change.expected()), toModelRow(change.next())));
             }
         }
         boolean learns = steps.contains(List.of("Learn"));
@@ -178,11 +186,11 @@ final class RegisterRecording extends Recording {
         steps.addAll(writes);
     }
 
-    private List<Object> row(Value rowOrNone) {
-        return rowOrNone instanceof Value.Rec ? row(RegisterRow.fromValue(rowOrNone)) : FIRST;
+    private List<Object> toModelRow(Value rowOrNone) {
+        return rowOrNone instanceof Value.Rec ? toModelRow(RegisterRow.fromValue(rowOrNone)) : INITIAL_ROW;
     }
 
-    private List<Object> row(RegisterRow row) {
+    private List<Object> toModelRow(RegisterRow row) {
         int holder = row.holder() == null ? 0 : row.holder().number();
         return List.of(row.term(), holder, processes.getOrDefault(row.identity(), 0L), row.version());
     }
@@ -207,7 +215,7 @@ final class RegisterRecording extends Recording {
     }
 
     @Override
-    Map<String, Long> limits() {
+    Map<String, Long> requiredConstants() {
         return Map.of("MaxVer", highestVersion, "MaxFloor", highestFloor, "MaxRestart", restarts);
     }
 }

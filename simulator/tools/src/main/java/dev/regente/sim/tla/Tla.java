@@ -15,41 +15,45 @@ import java.util.stream.Collectors;
 
 /** Writes Java values as TLA+ expressions. */
 final class Tla {
-    /** Names that can stand before {@code |->}: all keywords of TLA+ begin with a capital letter. */
+    /**
+     * Matches names that are safe as TLA+ record fields. They start with a lower-case letter, so they cannot be
+     * keywords.
+     */
     private static final Pattern FIELD = Pattern.compile("[a-z]\\w*");
 
     private Tla() {}
 
     /**
-     * Returns the expression of a value. A node is its number, and null is 0. Records and maps become functions, lists
-     * sequences. Everything else is a string, and so is a number that does not fit the 32 bits of TLC.
+     * Converts a value to a TLA+ expression. A node id becomes its number, and null becomes 0. Records and maps become
+     * functions, and lists become sequences. Everything else becomes a string, including numbers that do not fit the
+     * 32-bit integers of the model checker TLC.
      */
-    static String of(Object value) {
+    static String toExpression(Object value) {
         if (value == null) {
             return "0";
         } else if (value instanceof Boolean truth) {
             return truth ? "TRUE" : "FALSE";
         } else if (value instanceof NodeId node) {
-            return of(node.number());
+            return toExpression(node.number());
         } else if (value instanceof Long || value instanceof Integer || value instanceof Short) {
             long number = ((Number) value).longValue();
-            return number > Integer.MIN_VALUE && number <= Integer.MAX_VALUE ? value.toString() : string(value);
+            return number > Integer.MIN_VALUE && number <= Integer.MAX_VALUE ? value.toString() : formatString(value);
         } else if (value instanceof Value saved) {
-            return saved(saved);
+            return formatSavedValue(saved);
         } else if (value instanceof Set<?> set) {
-            return set.stream().map(Tla::of).sorted().collect(Collectors.joining(", ", "{", "}"));
+            return set.stream().map(Tla::toExpression).sorted().collect(Collectors.joining(", ", "{", "}"));
         } else if (value instanceof Collection<?> items) {
-            return items.stream().map(Tla::of).collect(Collectors.joining(", ", "<<", ">>"));
+            return items.stream().map(Tla::toExpression).collect(Collectors.joining(", ", "<<", ">>"));
         } else if (value instanceof Map<?, ?> map) {
-            return function(map);
+            return formatFunction(map);
         } else if (value instanceof Record) {
-            return function(components(value));
+            return formatFunction(readComponents(value));
         }
-        return string(value);
+        return formatString(value);
     }
 
     /** Creates an ordered map from alternating names and values. */
-    static Map<String, Object> fields(Object... namesAndValues) {
+    static Map<String, Object> createFields(Object... namesAndValues) {
         Map<String, Object> fields = new LinkedHashMap<>();
         for (int i = 0; i < namesAndValues.length; i += 2) {
             fields.put((String) namesAndValues[i], namesAndValues[i + 1]);
@@ -57,16 +61,16 @@ final class Tla {
         return fields;
     }
 
-    private static String saved(Value value) {
+    private static String formatSavedValue(Value value) {
         if (value instanceof Value.Num number) {
-            return of(number.value());
+            return toExpression(number.value());
         } else if (value instanceof Value.Seq sequence) {
-            return of(sequence.items());
+            return toExpression(sequence.items());
         }
-        return value instanceof Value.Rec record ? function(record.fields()) : string(value);
+        return value instanceof Value.Rec record ? formatFunction(record.fields()) : formatString(value);
     }
 
-    private static Map<String, Object> components(Object record) {
+    private static Map<String, Object> readComponents(Object record) {
         RecordComponent[] components = record.getClass().getRecordComponents();
         Object[] values = new ReflectionReader().reader(record.getClass()).apply(record);
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -76,7 +80,7 @@ final class Tla {
         return fields;
     }
 
-    private static String function(Map<?, ?> map) {
+    private static String formatFunction(Map<?, ?> map) {
         if (map.isEmpty()) {
             return "<<>>";
         }
@@ -84,14 +88,16 @@ final class Tla {
                 .allMatch(
                         key -> key instanceof String name && FIELD.matcher(name).matches());
         List<String> pairs = new ArrayList<>();
-        map.forEach((key, value) -> pairs.add(isRecord ? key + " |-> " + of(value) : of(key) + " :> " + of(value)));
+        map.forEach((key, value) -> pairs.add(
+                isRecord ? key + " |-> " + toExpression(value) : toExpression(key) + " :> " + toExpression(value)));
         return isRecord ? "[" + String.join(", ", pairs) + "]" : "(" + String.join(" @@ ", pairs) + ")";
     }
 
     /**
-     * TLA+ has no escape for characters outside ASCII, so they are written as {@code %} and four hexadecimal digits.
+     * Formats a value as a TLA+ string. TLA+ has no escapes for characters outside ASCII, so they are written as {@code
+     * %} and four hexadecimal digits.
      */
-    private static String string(Object value) {
+    private static String formatString(Object value) {
         StringBuilder text = new StringBuilder("\"");
         String plain = value.toString();
         for (int i = 0; i < plain.length(); i++) {

@@ -15,8 +15,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps
- * are\n * ordered but have no time, so the field {@code at} advances by one millisecond per step.
+ * Converts a counterexample of the model checker to a trace ({@code docs/simulator/trace-format.md}) for the viewer.
+ * The steps of a counterexample are ordered but have no time, so the field {@code at} advances by one millisecond per
+ * step.
  */
 public final class ExploredTrace {
     private static final long STEP_NANOS = 1_000_000;
@@ -25,8 +26,8 @@ public final class ExploredTrace {
     private final Counterexample found;
     private final TraceEvents fields;
     private final List<JsonLine> events = new ArrayList<>();
-    /** The event that started each timer or write, or sent each message. */
-    private final Map<Object, Integer> causes = new HashMap<>(); // never iterated: its order is undefined
+    /** For each timer, write and message, the index of the event that started or sent it. */
+    private final Map<Object, Integer> causes = new HashMap<>(); // only used for lookups
 
     private ExploredTrace(Counterexample found) {
         this.found = found;
@@ -35,10 +36,10 @@ public final class ExploredTrace {
 
     /** Converts a counterexample to a trace with this name. */
     public static TraceFile of(String name, Counterexample found) {
-        return new ExploredTrace(found).trace(name);
+        return new ExploredTrace(found).buildTrace(name);
     }
 
-    private TraceFile trace(String name) {
+    private TraceFile buildTrace(String name) {
         for (int i = 0; i < found.nodes().size(); i++) {
             addInitialState(found.nodes().get(i), found.begin().get(i));
         }
@@ -48,7 +49,7 @@ public final class ExploredTrace {
             events.add(
                     turn.step() == null
                             ? fields.event(events.size(), at, null, "network", null, turn.words(), -1)
-                            : event(at, turn, turn.step()));
+                            : createEvent(at, turn, turn.step()));
         }
         JsonLine head = new JsonLine()
                 .with("format", RunTrace.FORMAT)
@@ -98,9 +99,9 @@ public final class ExploredTrace {
         }
     }
 
-    private JsonLine event(long at, Counterexample.Turn turn, Step step) {
+    private JsonLine createEvent(long at, Counterexample.Turn turn, Step step) {
         NodeId node = step.node();
-        String kind = kind(step);
+        String kind = toEventKind(step);
         String name = node + " ";
         String otherwise =
                 switch (kind) {
@@ -132,7 +133,7 @@ public final class ExploredTrace {
         return event;
     }
 
-    private static String kind(Step step) {
+    private static String toEventKind(Step step) {
         return switch (step.kind()) {
             case DELIVER, DUPLICATE -> "received";
             case DROP -> "dropped";

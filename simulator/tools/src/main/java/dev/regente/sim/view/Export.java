@@ -14,15 +14,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts a part of a trace to the notation of another tool.
+ * Converts a time range of a trace to the input format of a visualization tool: ShiViz, Mermaid or PlantUML.
  *
- * @param fromNanos the start of the part
- * @param toNanos the end of the part
+ * @param fromNanos the start of the time range
+ * @param toNanos the end of the time range
  * @param nodes the nodes to show; all if empty
  * @param includeHeartbeats whether sequence diagrams also show heartbeats, pre-votes and their answers
  */
 public record Export(Format format, long fromNanos, long toNanos, Set<Integer> nodes, boolean includeHeartbeats) {
-    /** The notations. */
+    /** The supported output formats. */
     public enum Format {
         /** A log for ShiViz, with vector clocks. */
         SHIVIZ,
@@ -40,7 +40,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
      *
      * @throws IllegalArgumentException if there is nothing to show, or too much; the message says what to change
      */
-    public String of(TraceFile trace) {
+    public String convert(TraceFile trace) {
         List<Integer> all = trace.nodes();
         for (int node : nodes) {
             if (!all.contains(node)) {
@@ -61,13 +61,13 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         }
         return switch (format) {
             case SHIVIZ -> toShiViz(events, shown);
-            case MERMAID -> toSequenceDiagram(source(trace.head()), events, shown, Notation.MERMAID);
-            case PLANTUML -> toSequenceDiagram(source(trace.head()), events, shown, Notation.PLANTUML);
+            case MERMAID -> toSequenceDiagram(describeSource(trace.head()), events, shown, Notation.MERMAID);
+            case PLANTUML -> toSequenceDiagram(describeSource(trace.head()), events, shown, Notation.PLANTUML);
         };
     }
 
     /** Describes the run, and the version of the program that traced it. */
-    private static String source(ObjectNode head) {
+    private static String describeSource(ObjectNode head) {
         return stripMarkup(Stream.of("name", "seed", "regente")
                 .filter(head::has)
                 .map(field -> (field.equals("name") ? "" : field + " ")
@@ -100,7 +100,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                     clock.add("\"n" + nodes.get(i) + "\":" + vector.get(i));
                 }
             }
-            out.append(line(seconds(event) + " " + describeEvent(event)));
+            out.append(toSingleLine(formatSeconds(event) + " " + describeEvent(event)));
             out.append("\nn" + node + " {" + String.join(", ", clock) + "}\n");
         }
         return out.toString();
@@ -140,9 +140,9 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             if (!message.isMissingNode() && isShown(message, nodes, "from")) {
                 boolean received = event.path("kind").asText().equals("received");
                 String arrow = received ? notation.message() : notation.lost();
-                part.append(arrow.formatted(message.path("from").asInt(), node, label(message)));
+                part.append(arrow.formatted(message.path("from").asInt(), node, formatMessageLabel(message)));
             }
-            String note = note(event);
+            String note = formatNote(event);
             if (!note.isEmpty()) {
                 part.append(notation.note().formatted(node, stripMarkup(note)));
             }
@@ -151,7 +151,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                 if (lost
                         && isShown(sent, nodes, "to")
                         && sentHere.add(sent.path("id").asText())) {
-                    part.append(notation.lost().formatted(node, sent.path("to").asInt(), label(sent)));
+                    part.append(notation.lost().formatted(node, sent.path("to").asInt(), formatMessageLabel(sent)));
                 }
             }
             lines += (int) part.chars().filter(c -> c == '\n').count();
@@ -169,7 +169,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         return out.append(notation.end()).toString();
     }
 
-    private static String label(JsonNode message) {
+    private static String formatMessageLabel(JsonNode message) {
         return stripMarkup(MessageLabel.of(
                         message.path("type").asText(), message.path("text").asText())
                 .toString());
@@ -181,8 +181,11 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                         || !MessageLabel.isRoutine(message.path("type").asText()));
     }
 
-    /** Returns the notices, the explanations and the faults of an event. */
-    private static String note(ObjectNode event) {
+    /**
+     * Returns the text of the note that is shown next to an event. It lists a crash, pause or start of the node, the
+     * notices that the node published, and the reasons that it gave for its decisions.
+     */
+    private static String formatNote(ObjectNode event) {
         Set<String> parts = new LinkedHashSet<>();
         String kind = event.path("kind").asText();
         if (Set.of("crashed", "paused", "resumed", "started").contains(kind)) {
@@ -220,22 +223,23 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                     " ->n" + sent.path("to").asInt() + " " + sent.path("type").asText());
             text.append(sent.has("fate") ? " (" + sent.path("fate").asText() + ")" : "");
         }
-        String note = note(event);
+        String note = formatNote(event);
         return note.isEmpty() || note.equals(event.path("kind").asText()) ? text.toString() : text + " | " + note;
     }
 
-    private static String seconds(ObjectNode event) {
+    private static String formatSeconds(ObjectNode event) {
         return String.format(Locale.ROOT, "%.6f", event.path("at").asLong() / 1e9);
     }
 
     /** Replaces line breaks and other control characters. */
-    private static String line(String text) {
+    private static String toSingleLine(String text) {
         return text.replaceAll("[\\p{Cntrl}\\x{85}\\x{2028}\\x{2029}]+", " ");
     }
 
     /** Removes characters that have a meaning in the notations. */
     private static String stripMarkup(String text) {
-        String kept = line(text).replaceAll("[;#<>{}\\\\%@`\"\\s]+", " ").strip();
+        String kept =
+                toSingleLine(text).replaceAll("[;#<>{}\\\\%@`\"\\s]+", " ").strip();
         // Doubled characters start styles, links and formulas, so a zero-width space is put between them.
         return kept.replaceAll("([*/_~$=\\[\\]-])(?=\\1)", "$1\u200b").replaceAll("(?i)^((no)?wrap):", "$1\u200b:");
     }

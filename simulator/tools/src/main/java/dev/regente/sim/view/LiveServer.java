@@ -54,7 +54,7 @@ public final class LiveServer implements AutoCloseable {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         token = HexFormat.of().formatHex(random);
-        session = new RunSession(new LiveRun(scenario, fromNanos), this::save);
+        session = new RunSession(new LiveRun(scenario, fromNanos), this::saveRun);
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 16);
         server.createContext("/", this::handle);
         server.start();
@@ -62,10 +62,10 @@ public final class LiveServer implements AutoCloseable {
 
     /** Returns the address of the page, with the token. */
     public String url() {
-        return "http://" + host() + "/?token=" + token;
+        return "http://" + formatHostAndPort() + "/?token=" + token;
     }
 
-    private String host() {
+    private String formatHostAndPort() {
         return "127.0.0.1:" + server.getAddress().getPort();
     }
 
@@ -95,7 +95,7 @@ public final class LiveServer implements AutoCloseable {
                 && (origin == null || origin.equals("http://" + host));
     }
 
-    private boolean isToken(String given) {
+    private boolean isValidToken(String given) {
         return given != null
                 && MessageDigest.isEqual(
                         given.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
@@ -104,7 +104,7 @@ public final class LiveServer implements AutoCloseable {
     private void sendPage(HttpExchange exchange) throws IOException {
         String query = exchange.getRequestURI().getRawQuery();
         String given = query != null && query.startsWith("token=") ? query.substring("token=".length()) : null;
-        if (!isToken(given)) {
+        if (!isValidToken(given)) {
             answer(exchange, 403, "text/plain", "use the address that sim serve printed\n");
             return;
         }
@@ -112,11 +112,11 @@ public final class LiveServer implements AutoCloseable {
                 exchange,
                 200,
                 "text/html",
-                PlaygroundPage.served(session.run().scenario().name(), token));
+                PlaygroundPage.renderForServer(session.run().scenario().name(), token));
     }
 
     private void handleApi(HttpExchange exchange, String what) throws IOException {
-        if (!isToken(exchange.getRequestHeaders().getFirst(HEADER))) {
+        if (!isValidToken(exchange.getRequestHeaders().getFirst(HEADER))) {
             answer(exchange, 403, "text/plain", "the header " + HEADER + " is missing or wrong\n");
             return;
         }
@@ -145,7 +145,7 @@ public final class LiveServer implements AutoCloseable {
         }
     }
 
-    private String save(RunFile run, JsonLine answer) {
+    private String saveRun(RunFile run, JsonLine answer) {
         String name = PlainText.fileName(run.scenario().name());
         try {
             Files.createDirectories(folder);
@@ -162,7 +162,10 @@ public final class LiveServer implements AutoCloseable {
         }
     }
 
-    /** Sends a text, with headers that forbid browsers to cache it, frame it or guess its type. */
+    /**
+     * Sends a text response, with headers that forbid browsers to cache it, show it in a frame or guess its content
+     * type.
+     */
     public static void answer(HttpExchange exchange, int status, String type, String text) throws IOException {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");

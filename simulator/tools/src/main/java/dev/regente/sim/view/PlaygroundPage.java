@@ -13,11 +13,15 @@ import java.util.stream.Collectors;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * The playground: one HTML file with the picture of a cluster, the viewer, the bundled scenarios and, for use without a
- * server, the compiled simulator.
+ * Renders the playground, the interactive browser version of the simulator, as a single HTML file. The file contains
+ * the animated cluster, the trace viewer, the bundled scenarios and, for use without a server, the simulator compiled
+ * to JavaScript.
  */
 public final class PlaygroundPage {
-    /** The element with the compiled simulator: every playground has it, and no other page. */
+    /**
+     * Identifies the HTML element that holds the compiled simulator. Only playground pages contain it, so it is used to
+     * recognize them.
+     */
     static final String ENGINE_ELEMENT = "id=\"engine\"";
 
     private static final String ENGINE = "/dev/regente/sim/playground/engine.js";
@@ -61,34 +65,34 @@ public final class PlaygroundPage {
     /**
      * Returns the page that works without a server.
      *
-     * @param head more elements for its head, as HTML
+     * @param head additional HTML for the page's {@code head} element
      * @throws IllegalArgumentException if the simulator for browsers is not on the class path; the message says how to
      *     build it
      */
-    public static String offline(String head) throws IOException {
+    public static String renderOffline(String head) throws IOException {
         try (InputStream script = PlaygroundPage.class.getResourceAsStream(ENGINE)) {
             if (script == null) {
                 throw new IllegalArgumentException("the simulator for browsers is not built: run mvn -DskipTests -pl"
                         + " simulator/playground -am package");
             }
-            return render("Playground", head, "", packed(script));
+            return render("Playground", head, "", gzipAndEncode(script));
         }
     }
 
-    private static String packed(String text) throws IOException {
-        return packed(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    private static String gzipAndEncode(String text) throws IOException {
+        return gzipAndEncode(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 
-    private static String packed(InputStream script) throws IOException {
+    private static String gzipAndEncode(InputStream script) throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
             script.transferTo(out);
         }
-        return ViewerPage.base64(packed);
+        return ViewerPage.encodeBase64(packed);
     }
 
     /** Returns the page for {@link LiveServer}, which runs the simulation. */
-    static String served(String title, String token) throws IOException {
+    static String renderForServer(String title, String token) throws IOException {
         return render(title, "", token, "");
     }
 
@@ -96,17 +100,17 @@ public final class PlaygroundPage {
         ObjectNode scenarios = JSON.createObjectNode();
         BundledScenarios.names()
                 .forEach(name -> scenarios.put(name, BundledScenarios.find(name).orElseThrow()));
-        return ViewerPage.fill(
-                ViewerPage.resource("playground.html"),
+        return ViewerPage.fillTemplate(
+                ViewerPage.readResource("playground.html"),
                 List.of("@TITLE@", "@HEAD@", "@STYLE@", "@TOKEN@", "@SCENARIOS@", "@VIEWER@", "@ENGINE@", "@SCRIPT@"),
                 List.of(
                         ViewerPage.escape(title),
                         head,
-                        ViewerPage.resource("playground.css") + ViewerPage.resource("textbook.css"),
+                        ViewerPage.readResource("playground.css") + ViewerPage.readResource("textbook.css"),
                         ViewerPage.escape(token),
-                        packed(scenarios.toString()),
-                        packed(ViewerPage.frame()),
+                        gzipAndEncode(scenarios.toString()),
+                        gzipAndEncode(ViewerPage.renderWithoutTrace()),
                         engine,
-                        SCRIPTS.stream().map(ViewerPage::script).collect(Collectors.joining("\n"))));
+                        SCRIPTS.stream().map(ViewerPage::readMinifiedScript).collect(Collectors.joining("\n"))));
     }
 }

@@ -8,12 +8,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The playground as a folder for any static web server.
+ * Writes the playground, the browser version of the simulator, as a folder that any static web server can serve.
  *
  * <pre>
- * index.html            the page, with a preview for links in English
- * pt/index.html         the same in Portuguese: redirects to the page
- * scenarios/NAME.yaml   the scenarios; "?scenario=NAME" opens one, also a new file
+ * index.html            the playground, with an English link preview
+ * pt/index.html         a Portuguese link preview, which redirects to the playground
+ * scenarios/NAME.yaml   the scenarios; "?scenario=NAME" opens one, even if it was added later
  * </pre>
  */
 public final class PlaygroundSite {
@@ -30,8 +30,11 @@ public final class PlaygroundSite {
 
     /** The link preview (Open Graph data) that chat apps and social networks show for the page. */
     private record Preview(String image, String title, String text) {
-        /** The preview as elements of a page's head. Many services need an absolute address of the picture. */
-        String head(String address) {
+        /**
+         * Returns the preview as HTML meta elements. The image's URL is made absolute with {@code address}, because
+         * many services require that.
+         */
+        String toMetaTags(String address) {
             return """
                     <meta name="description" content="%2$s">
                     <meta property="og:type" content="website">
@@ -53,8 +56,8 @@ public final class PlaygroundSite {
      * Writes the folder, and replaces an earlier playground in it.
      *
      * @param address where the folder will be published, for previews and shared links; null if that is not known
-     * @throws IllegalArgumentException if the folder has another start page, or the address is not an HTTP URL; the
-     *     message says what to do
+     * @throws IllegalArgumentException if the folder has an {@code index.html} that is not a playground, or the address
+     *     is not an HTTP URL; the message says what to do
      */
     public static void write(Path folder, URI address) throws IOException {
         Path page = folder.resolve(PAGE);
@@ -68,7 +71,7 @@ public final class PlaygroundSite {
         }
         String base = address == null ? "" : address.toString().replaceFirst("/*$", "/");
         String canonical = address == null ? "" : "<link rel=\"canonical\" href=\"" + ViewerPage.escape(base) + "\">\n";
-        String html = PlaygroundPage.offline(ENGLISH.head(base) + canonical);
+        String html = PlaygroundPage.renderOffline(ENGLISH.toMetaTags(base) + canonical);
 
         Path portuguese = Files.createDirectories(folder.resolve("pt"));
         Path scenarios = Files.createDirectories(folder.resolve("scenarios"));
@@ -84,7 +87,7 @@ public final class PlaygroundSite {
                 <body><a href="../?lang=pt">%1$s</a></body>
                 </html>
                 """.formatted(
-                        PORTUGUESE.title, PORTUGUESE.head(address == null ? "" : base + "pt/")));
+                        PORTUGUESE.title, PORTUGUESE.toMetaTags(address == null ? "" : base + "pt/")));
         ENGLISH.copyImage(folder);
         PORTUGUESE.copyImage(portuguese);
         for (String name : BundledScenarios.names()) {

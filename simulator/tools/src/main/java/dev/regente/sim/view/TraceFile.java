@@ -18,9 +18,9 @@ import java.util.List;
 /**
  * The content of a trace file ({@code docs/simulator/trace-format.md}).
  *
- * @param head the first line
+ * @param head the header, which is the first line
  * @param events the events, in the order of the file
- * @param rest the violations, and the last line
+ * @param rest the remaining lines: the violations, and the closing line with the run's result
  */
 public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNode> rest) {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,28 +41,33 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         return all.get(0);
     }
 
-    /** Reads all traces of a file: a restarted node appends to the same file. */
+    /**
+     * Reads all traces in a file. There can be several, because a restarted node appends a new trace to the same file.
+     */
     public static List<TraceFile> readAll(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException("there is no file " + file);
         }
-        // not Files.newBufferedReader, which throws at an incomplete character: a killed process may leave one
+        // Files.newBufferedReader would throw on an incomplete UTF-8 character, which a killed process may leave at the
+        // end.
         try (BufferedReader in =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-            return new Lines(file.toString(), in).read();
+            return new TraceReader(file.toString(), in).read();
         }
     }
 
     /** Creates a trace from its lines. */
     static TraceFile of(JsonLine head, List<JsonLine> events, List<JsonLine> rest) {
-        return new TraceFile(parse(head.toString()), objects(events), objects(rest));
+        return new TraceFile(parse(head.toString()), parseAll(events), parseAll(rest));
     }
 
-    private static List<ObjectNode> objects(List<JsonLine> lines) {
+    private static List<ObjectNode> parseAll(List<JsonLine> lines) {
         return lines.stream().map(line -> parse(line.toString())).toList();
     }
 
-    /** Parses one line of a trace; null if it is not a JSON object, such as a truncated line. */
+    /**
+     * Parses one line of a trace. Returns null if the line is not a JSON object, for example because it is truncated.
+     */
     public static ObjectNode parse(String line) {
         try {
             return JSON.readTree(line) instanceof ObjectNode object ? object : null;
@@ -82,15 +87,15 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         }
     }
 
-    /** The numbers of the nodes, in their order. */
+    /** Returns the numbers of the nodes, in the order in which the header lists them. */
     List<Integer> nodes() {
         List<Integer> nodes = new ArrayList<>();
         head.path("nodes").forEach(node -> nodes.add(node.asInt()));
         return nodes;
     }
 
-    /** Reads the lines of a file. */
-    private static final class Lines {
+    /** Parses the lines of a file and groups them into traces. */
+    private static final class TraceReader {
         private static final String HEAD = "{\"format\":";
 
         private final String name;
@@ -98,7 +103,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         private int number;
         private String nextLine;
 
-        Lines(String name, BufferedReader in) throws IOException {
+        TraceReader(String name, BufferedReader in) throws IOException {
             this.name = name;
             this.in = in;
             this.nextLine = in.readLine();
@@ -107,9 +112,9 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
         List<TraceFile> read() throws IOException {
             List<TraceFile> all = new ArrayList<>();
             long events = 0;
-            for (ObjectNode line = next(); line != null; line = next()) {
+            for (ObjectNode line = readNextObject(); line != null; line = readNextObject()) {
                 if (line.has("format")) {
-                    all.add(new TraceFile(checked(line), new ArrayList<>(), new ArrayList<>()));
+                    all.add(new TraceFile(checkHeader(line), new ArrayList<>(), new ArrayList<>()));
                 } else if (all.isEmpty()) {
                     break;
                 } else if (line.has("kind")) {
@@ -128,7 +133,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
             return all;
         }
 
-        private ObjectNode checked(ObjectNode head) {
+        private ObjectNode checkHeader(ObjectNode head) {
             if (!RunTrace.FORMAT.equals(head.path("format").asText())) {
                 throw new IllegalArgumentException(name + " is not a trace: its format is " + head.path("format"));
             }
@@ -139,8 +144,11 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
             return head;
         }
 
-        /** Returns the next object; null at the end. Skips a line that a killed process left incomplete. */
-        private ObjectNode next() throws IOException {
+        /**
+         * Returns the next line as a JSON object, or null at the end of the file. Skips a line that a killed process
+         * left incomplete.
+         */
+        private ObjectNode readNextObject() throws IOException {
             while (nextLine != null) {
                 String line = nextLine;
                 nextLine = in.readLine();

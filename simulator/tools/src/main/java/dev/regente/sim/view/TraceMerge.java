@@ -24,11 +24,13 @@ import java.util.regex.Pattern;
 /**
  * Merges the traces of the nodes of a cluster into one, in an order in which no message is received before it is sent.
  *
- * <p>Messages of real nodes have no id. But connections keep their order, so the messages that one node received from
- * another are a subsequence of those that were sent, and can be matched by their texts. Messages without a match are
- * marked. Clocks of machines differ: if a process received a message before it was sent, its clock is set forward;
- * the\n * header line records the largest correction. The order of the processes of a node is taken from the files,
- * because a clock may have been set back between two processes.
+ * <p>Messages between real nodes carry no id. However, connections preserve order, so the messages that one node
+ * received from another are a subsequence of those that were sent, and can be matched by their text. A sent message
+ * without a match is labelled "unmatched".
+ *
+ * <p>The clocks of different machines disagree. If a process appears to have received a message before it was sent, its
+ * clock is moved forward, and the header line records the largest such correction. The successive processes of a
+ * restarted node are ordered as they appear in the files, because the clock may have been set back between them.
  */
 public final class TraceMerge {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -47,15 +49,15 @@ public final class TraceMerge {
         final int node;
         final long baseNanos;
         final List<ObjectNode> events = new ArrayList<>();
-        /** The sent message for each event that received one; null if it is not known. */
-        final Map<Integer, SentMessage> received = new HashMap<>(); // never iterated: its order is undefined
+        /** Maps the index of each receive event to the matching sent message. Unmatched events have no entry. */
+        final Map<Integer, SentMessage> received = new HashMap<>(); // only used for lookups
         /** The messages sent by each event. */
-        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // never iterated: its order is undefined
+        final Map<Integer, List<SentMessage>> sent = new HashMap<>(); // only used for lookups
 
         long shiftNanos;
         int next;
         NodeProcess previous;
-        /** The processes that precede this one in a file. */
+        /** The processes of the same node whose traces come directly before this process's trace in a file. */
         final Set<NodeProcess> predecessors = new LinkedHashSet<>();
 
         NodeProcess(int node, long baseNanos) {
@@ -63,11 +65,11 @@ public final class TraceMerge {
             this.baseNanos = baseNanos;
         }
 
-        long time(int event) {
+        long correctedTime(int event) {
             return baseNanos + events.get(event).path("at").asLong() + shiftNanos;
         }
 
-        boolean isOver() {
+        boolean isFullyMerged() {
             return next == events.size();
         }
     }
@@ -94,7 +96,7 @@ public final class TraceMerge {
         for (List<TraceFile> file : files) {
             Map<Integer, NodeProcess> lastByNode = new TreeMap<>();
             for (TraceFile trace : file) {
-                NodeProcess process = processOf(trace, known);
+                NodeProcess process = addTraceToProcess(trace, known);
                 NodeProcess previous = lastByNode.put(process.node, process);
                 if (previous != null && previous != process) {
                     process.predecessors.add(previous);
@@ -107,11 +109,11 @@ public final class TraceMerge {
         for (int node : nodes) {
             orderProcesses(node);
         }
-        processes.forEach(TraceMerge::sort);
+        processes.forEach(TraceMerge::sortAndDeduplicateEvents);
     }
 
     /** Returns the process that wrote a trace, and adds the events of the trace to it. */
-    private NodeProcess processOf(TraceFile file, Map<String, NodeProcess> known) {
+    private NodeProcess addTraceToProcess(TraceFile file, Map<String, NodeProcess> known) {
         ObjectNode traceHead = file.head();
         if (!traceHead.path("origin").asText().equals("node")) {
             throw new IllegalArgumentException(
@@ -131,7 +133,10 @@ public final class TraceMerge {
         return process;
     }
 
-    /** Orders the processes of a node: as in the files, or else by their clocks. */
+    /**
+     * Orders the successive processes of a node as they appear in the files or, where the files do not decide it, by
+     * their clocks.
+     */
     private void orderProcesses(int node) {
         List<NodeProcess> left = new ArrayList<>(processes);
         left.removeIf(process -> process.node != node);
@@ -141,7 +146,7 @@ public final class TraceMerge {
                 NodeProcess next = left.stream()
                         .filter(process -> left.stream().noneMatch(process.predecessors::contains))
                         .findFirst()
-                        .orElse(left.get(0)); // the files contradict each other
+                        .orElse(left.get(0)); // if the files contradict each other, use the clocks
                 left.remove(next);
                 next.previous = last;
                 last = next;
@@ -151,7 +156,7 @@ public final class TraceMerge {
     }
 
     /** Sorts the events of a process and removes duplicates, as its files may be given in any order and repeatedly. */
-    private static void sort(NodeProcess process) {
+    private static void sortAndDeduplicateEvents(NodeProcess process) {
         Map<Long, ObjectNode> byNumber = new TreeMap<>();
         process.events.forEach(event -> byNumber.put(event.path("event").asLong(), event));
         process.events.clear();
@@ -161,7 +166,7 @@ public final class TraceMerge {
     /**
      * Merges traces.
      *
-     * @param files the traces of each file, in their order
+     * @param files for each file, the traces that it contains, in order
      * @throws IllegalArgumentException if the traces do not belong together; the message says why
      */
     public static TraceFile of(List<List<TraceFile>> files) {
@@ -189,7 +194,7 @@ public final class TraceMerge {
                 }
             }
         }
-        Map<String, Integer> reached = new HashMap<>(); // never iterated: its order is undefined
+        Map<String, Integer> reached = new HashMap<>(); // only used for lookups
         for (NodeProcess process : processes) {
             for (int i = 0; i < process.events.size(); i++) {
                 JsonNode message = process.events.get(i).path("message");
@@ -214,7 +219,8 @@ public final class TraceMerge {
 
     /**
      * Sets clocks forward until no message is received before it was sent, and no process starts before the previous
-     * one of its node ended. The number of rounds is limited; the order of events is right in any case.
+     * one of its node ended. The number of passes is limited. Even if the clocks have not converged by then, the merged
+     * events are in a correct order.
      */
     private void correctClockSkew() {
         boolean moved = true;
@@ -223,14 +229,18 @@ public final class TraceMerge {
             for (NodeProcess process : processes) {
                 long early = process.previous == null
                         ? 0
-                        : process.previous.time(process.previous.events.size() - 1) + MILLI - process.time(0);
+                        : process.previous.correctedTime(process.previous.events.size() - 1)
+                                + MILLI
+                                - process.correctedTime(0);
                 if (early > 0) {
                     process.shiftNanos += early;
                     moved = true;
                 }
                 for (int i = 0; i < process.events.size(); i++) {
                     SentMessage sending = process.received.get(i);
-                    long late = sending == null ? 0 : sending.process.time(sending.event) + MICRO - process.time(i);
+                    long late = sending == null
+                            ? 0
+                            : sending.process.correctedTime(sending.event) + MICRO - process.correctedTime(i);
                     if (late > 0) {
                         process.shiftNanos += late;
                         moved = true;
@@ -245,13 +255,13 @@ public final class TraceMerge {
      */
     private void addCrashes() {
         long end = processes.stream()
-                .mapToLong(process -> process.time(process.events.size() - 1))
+                .mapToLong(process -> process.correctedTime(process.events.size() - 1))
                 .max()
                 .orElse(0);
         for (NodeProcess process : processes) {
             int last = process.events.size() - 1;
             boolean followed = processes.stream().anyMatch(other -> other.previous == process);
-            if (followed || process.time(last) < end - SILENT_NANOS) {
+            if (followed || process.correctedTime(last) < end - SILENT_NANOS) {
                 process.events.add(JSON.createObjectNode()
                         .put("at", process.events.get(last).path("at").asLong() + MILLI)
                         .put("node", process.node)
@@ -265,13 +275,15 @@ public final class TraceMerge {
     private TraceFile merge() {
         CausalClocks clocks = new CausalClocks(List.copyOf(nodes));
         TraceFile merged = new TraceFile(JSON.createObjectNode(), new ArrayList<>(), new ArrayList<>());
-        PriorityQueue<NodeProcess> ready =
-                new PriorityQueue<>(Comparator.<NodeProcess>comparingLong(process -> process.time(process.next))
+        PriorityQueue<NodeProcess> ready = new PriorityQueue<>(
+                Comparator.<NodeProcess>comparingLong(process -> process.correctedTime(process.next))
                         .thenComparingInt(process -> process.node));
         Deque<NodeProcess> parked = new ArrayDeque<>(processes);
         Map<Long, Integer> holders = new TreeMap<>();
-        long begin =
-                processes.stream().mapToLong(process -> process.time(0)).min().orElse(0);
+        long begin = processes.stream()
+                .mapToLong(process -> process.correctedTime(0))
+                .min()
+                .orElse(0);
         long now = 0;
         long ids = 0;
         while (!ready.isEmpty() || !parked.isEmpty()) {
@@ -281,9 +293,11 @@ public final class TraceMerge {
                     ready.add(waiting);
                 }
             }
-            if (ready.isEmpty()) { // a cycle: different messages with equal texts were matched
+            // The processes wait for each other in a cycle, because different messages with the same text were matched.
+            // Drop one match to break the cycle.
+            if (ready.isEmpty()) {
                 parked.stream()
-                        .filter(process -> process.previous == null || process.previous.isOver())
+                        .filter(process -> process.previous == null || process.previous.isFullyMerged())
                         .findFirst()
                         .ifPresent(process -> process.received.remove(process.next));
                 continue;
@@ -291,7 +305,7 @@ public final class TraceMerge {
             NodeProcess process = ready.poll();
             int at = process.next++;
             ObjectNode event = process.events.get(at).deepCopy();
-            now = Math.max(now, process.time(at) - begin);
+            now = Math.max(now, process.correctedTime(at) - begin);
             event.put("event", merged.events().size());
             long until = event.path("leadUntil").asLong(Long.MIN_VALUE);
             if (until != Long.MIN_VALUE) {
@@ -302,7 +316,8 @@ public final class TraceMerge {
             if (sending == null) {
                 clocks.step(process.node);
                 if (event.path("message") instanceof ObjectNode message) {
-                    message.put("id", - ++ids); // no file shows that it was sent
+                    // A negative id marks a received message whose sending is in none of the traces.
+                    message.put("id", - ++ids);
                 }
             } else {
                 clocks.receive(process.node, sending.id);
@@ -327,17 +342,17 @@ public final class TraceMerge {
             }
             merged.events().add(event);
             checkOneLeaderPerTerm(event, holders, merged);
-            if (!process.isOver()) {
+            if (!process.isFullyMerged()) {
                 parked.add(process);
             }
         }
-        finish(merged, begin, now);
+        writeHeaderAndEnd(merged, begin, now);
         return merged;
     }
 
     private boolean isReady(NodeProcess process) {
         SentMessage sending = process.received.get(process.next);
-        return (sending == null || sending.isMerged) && (process.previous == null || process.previous.isOver());
+        return (sending == null || sending.isMerged) && (process.previous == null || process.previous.isFullyMerged());
     }
 
     private boolean isTraced(int node) {
@@ -367,7 +382,7 @@ public final class TraceMerge {
         }
     }
 
-    private void finish(TraceFile merged, long begin, long end) {
+    private void writeHeaderAndEnd(TraceFile merged, long begin, long end) {
         LongSummaryStatistics shifts =
                 processes.stream().mapToLong(process -> process.shiftNanos).summaryStatistics();
         merged.head()

@@ -13,7 +13,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Writes the page and the trace of a run. Pass {@link #watchers} to the run, then call {@link #end} and close. */
+/**
+ * Writes a run as an HTML page, as a trace file, or both. Attach the checkers from {@link #watchers} to the run, call
+ * {@link #end} when the run has finished, and then close this object.
+ */
 public final class ViewFiles implements AutoCloseable {
     private final String title;
     private final Path html;
@@ -24,8 +27,8 @@ public final class ViewFiles implements AutoCloseable {
     /**
      * Opens the files.
      *
-     * @param html the file for the page; null for none
-     * @param trace the file for the trace; null for none
+     * @param html the file for the HTML page, or null to write no page
+     * @param trace the file for the trace, or null to write no trace
      * @throws IllegalArgumentException if a file cannot be written; the message says why
      */
     public ViewFiles(Scenario scenario, Path html, Path trace) throws IOException {
@@ -36,12 +39,18 @@ public final class ViewFiles implements AutoCloseable {
         traceFile = trace == null ? null : Files.newBufferedWriter(trace);
         runTrace = html == null && trace == null
                 ? null
-                : new RunTrace(lines(traceFile), page == null ? null : lines(page.lines()), scenario)
+                : new RunTrace(
+                                createLineWriter(traceFile),
+                                page == null ? null : createLineWriter(page.lines()),
+                                scenario)
                         .withProgramVersion(RunFile.thisProgram());
     }
 
-    /** Returns a consumer that writes lines; an error ends the run. */
-    private static Consumer<String> lines(Writer out) {
+    /**
+     * Returns a consumer that writes each line to {@code out}, or null if {@code out} is null. An I/O error is thrown
+     * unchecked, which aborts the run.
+     */
+    private static Consumer<String> createLineWriter(Writer out) {
         return out == null
                 ? null
                 : line -> {
@@ -59,7 +68,10 @@ public final class ViewFiles implements AutoCloseable {
         checkWritable("--trace", trace);
     }
 
-    /** Rejects a file that cannot be written; accepts null. */
+    /**
+     * Throws {@link IllegalArgumentException} if the file is a directory or its parent directory does not exist. Does
+     * nothing if the file is null.
+     */
     public static void checkWritable(String option, Path file) {
         if (file == null) {
             return;
@@ -90,7 +102,7 @@ public final class ViewFiles implements AutoCloseable {
         }
     }
 
-    /** Returns the checkers that record the run; none if no file is to be written. */
+    /** Returns the checkers that record the run. The list is empty if no file was requested. */
     public List<Checker> watchers() {
         return runTrace == null ? List.of() : List.of(runTrace);
     }

@@ -60,41 +60,44 @@ public final class ViewerPage implements AutoCloseable {
     /** Writes the page; the trace must be complete. */
     public void write(String title, Writer out) throws IOException {
         lines.close();
-        out.write(page(title, base64(packed)));
+        out.write(render(title, encodeBase64(packed)));
     }
 
     /** Encodes as base64, in lines that editors can show. */
-    static String base64(ByteArrayOutputStream content) {
+    static String encodeBase64(ByteArrayOutputStream content) {
         return Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content.toByteArray());
     }
 
     /** Returns the viewer without a trace, for embedding in another page that supplies the trace. */
-    static String frame() {
-        return page("", "");
+    static String renderWithoutTrace() {
+        return render("", "");
     }
 
-    private static String page(String title, String trace) {
+    private static String render(String title, String trace) {
         StringBuilder scripts = new StringBuilder();
-        SCRIPTS.forEach(name -> scripts.append(script(name)).append('\n'));
-        String html = resource("viewer.html");
-        // the trace is last, so it is not searched for marks
-        return fill(
+        SCRIPTS.forEach(name -> scripts.append(readMinifiedScript(name)).append('\n'));
+        String html = readResource("viewer.html");
+        // The trace comes last, so that it is never searched for placeholders.
+        return fillTemplate(
                 html,
                 List.of("@TITLE@", "@STYLE@", "@SCRIPT@", "@TRACE@"),
-                List.of(escape(title), resource("viewer.css"), scripts.toString(), trace));
+                List.of(escape(title), readResource("viewer.css"), scripts.toString(), trace));
     }
 
-    /** Replaces each mark (placeholder) by its text, once. The marks must be in the order of the template. */
-    static String fill(String template, List<String> marks, List<String> texts) {
+    /**
+     * Replaces each placeholder once by the text at the same index. The placeholders must be listed in the order in
+     * which they occur in the template.
+     */
+    static String fillTemplate(String template, List<String> placeholders, List<String> texts) {
         StringBuilder out = new StringBuilder();
         int from = 0;
-        for (int i = 0; i < marks.size(); i++) {
-            int at = template.indexOf(marks.get(i), from);
+        for (int i = 0; i < placeholders.size(); i++) {
+            int at = template.indexOf(placeholders.get(i), from);
             if (at < 0) {
-                throw new IllegalStateException("the page template has no placeholder " + marks.get(i));
+                throw new IllegalStateException("the page template has no placeholder " + placeholders.get(i));
             }
             out.append(template, from, at).append(texts.get(i));
-            from = at + marks.get(i).length();
+            from = at + placeholders.get(i).length();
         }
         return out.append(template, from, template.length()).toString();
     }
@@ -108,7 +111,7 @@ public final class ViewerPage implements AutoCloseable {
                 .replace("'", "&#39;");
     }
 
-    static String resource(String name) {
+    static String readResource(String name) {
         return Resources.text(ViewerPage.class, name);
     }
 
@@ -116,8 +119,8 @@ public final class ViewerPage implements AutoCloseable {
      * Returns a script without indentation, empty lines and documentation comments, which make up a seventh of its
      * size.
      */
-    static String script(String name) {
-        return resource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");
+    static String readMinifiedScript(String name) {
+        return readResource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");
     }
 
     @Override

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
  * remainder is re-run with other seeds, and the share of runs that violate the same property is counted. The event at
  * which that share rises most is the critical event. All points use the same seeds.
  *
- * @param points number of points, spread over the events
- * @param runs number of runs from each point
+ * @param points the number of points at which to estimate the probability, spread evenly over the events
+ * @param runs the number of re-runs from each point
  */
 public record FailureCurve(SystemUnderTest system, RunFile file, int points, int runs) {
     /** Rejects too few points or runs. */
@@ -42,37 +42,37 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
      *
      * @param event the first event that may differ from the recording
      * @param atNanos the time of the event
-     * @param failed the number of runs that failed
+     * @param failed how many of the re-runs from this event failed
      */
     public record Point(int event, long atNanos, Proportion failed) {
-        /** The share of runs that failed. */
+        /** Returns the fraction of the re-runs that failed. */
         public double share() {
             return (double) failed.hits() / failed.of();
         }
     }
 
     /**
-     * The result.
+     * The computed curve and its critical event.
      *
      * @param property the violated property
-     * @param points in the order of events
+     * @param points the points of the curve, in the order of their events
      * @param before the point before the critical event
-     * @param after the point after it
-     * @param critical the event at which the share rises most, as a line of trace; empty if it rises nowhere
+     * @param after the point after the critical event
+     * @param critical the trace line of the event at which the failure rate rises most; empty if the rate never rises
      * @param always the first event from which every re-run failed; -1 if there is none
      */
     public record Result(String property, List<Point> points, Point before, Point after, String critical, int always) {
 
-        /** Draws the share and its 95 % interval. */
-        public String svg(String title) {
-            return new Chart(title, "event from which the rest is drawn anew", "share that fails: " + property)
-                    .line("share", line(Interval::estimate))
-                    .line("95 % from", line(Interval::low))
-                    .line("95 % to", line(Interval::high))
-                    .svg();
+        /** Returns an SVG chart of the failure rate and its 95 % confidence interval. */
+        public String toSvg(String title) {
+            return new Chart(title, "event from which the run continues at random", "share that fails: " + property)
+                    .addLine("share", toChartPoints(Interval::estimate))
+                    .addLine("95 % from", toChartPoints(Interval::low))
+                    .addLine("95 % to", toChartPoints(Interval::high))
+                    .toSvg();
         }
 
-        private List<Chart.Point> line(ToDoubleFunction<Interval> height) {
+        private List<Chart.Point> toChartPoints(ToDoubleFunction<Interval> height) {
             return points.stream()
                     .map(point -> new Chart.Point(
                             point.event(), height.applyAsDouble(point.failed().interval())))
@@ -102,8 +102,9 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
     /**
      * Computes the curve.
      *
-     * @param property the one to count, violated or found; null for the default, which is the shrinker's
-     * @param listener receives the number of points after each one
+     * @param property the property whose violations are counted, or null to let {@link Shrinker#chooseProperty} choose
+     *     it
+     * @param listener is called after each point with the number of points computed so far
      * @throws IllegalArgumentException if the run does not violate the property
      */
     public Result compute(String property, IntConsumer listener) {
@@ -111,8 +112,9 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         Choices choices = Choices.replay(file.choices());
         EventRecorder events = new EventRecorder(choices);
         ScenarioRun.Outcome outcome = new ScenarioRun(system, file.scenario()).run(choices, List.of(events));
-        String wanted = Shrinker.broken(property, outcome);
-        // a shrunk run ends at its violation; other runs may violate the property later
+        String wanted = Shrinker.chooseProperty(property, outcome);
+        // Extend the duration, because a shrunk run ends at its violation, while the re-runs may violate the property
+        // later.
         Scenario longer = outcome.violations().isEmpty()
                 ? file.scenario()
                 : file.scenario().until(Math.max(file.scenario().untilNanos(), 2 * outcome.virtualNanos()));
@@ -121,15 +123,15 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         Map<Integer, Point> curve = new TreeMap<>();
         for (int i = 0; i < points; i++) {
             int event = (int) ((long) last * i / (points - 1));
-            curve.computeIfAbsent(event, at -> point(again, wanted, events, at));
+            curve.computeIfAbsent(event, at -> measurePoint(again, wanted, events, at));
             listener.accept(curve.size());
         }
-        Point[] rise = steepestRise(List.copyOf(curve.values()));
+        Point[] rise = findSteepestRise(List.copyOf(curve.values()));
         while (rise[1].share() > rise[0].share() && rise[1].event() - rise[0].event() > 1) {
-            Point middle = point(again, wanted, events, (rise[0].event() + rise[1].event()) / 2);
+            Point middle = measurePoint(again, wanted, events, (rise[0].event() + rise[1].event()) / 2);
             curve.put(middle.event(), middle);
             listener.accept(curve.size());
-            rise = steepestRise(List.of(rise[0], middle, rise[1]));
+            rise = findSteepestRise(List.of(rise[0], middle, rise[1]));
         }
         List<Point> all = List.copyOf(curve.values());
         boolean rises = rise[1].share() > rise[0].share();
@@ -139,10 +141,10 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
                 rise[0],
                 rise[1],
                 rises ? events.lines.get(rise[0].event()) : "",
-                firstEventOfCertainFailure(all));
+                findFirstEventOfCertainFailure(all));
     }
 
-    private static Point[] steepestRise(List<Point> points) {
+    private static Point[] findSteepestRise(List<Point> points) {
         Point[] best = {points.get(0), points.get(Math.min(1, points.size() - 1))};
         for (int i = 2; i < points.size(); i++) {
             if (points.get(i).share() - points.get(i - 1).share() > best[1].share() - best[0].share()) {
@@ -152,7 +154,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         return best;
     }
 
-    private static int firstEventOfCertainFailure(List<Point> points) {
+    private static int findFirstEventOfCertainFailure(List<Point> points) {
         int from = -1;
         for (int i = points.size() - 1; i >= 0; i--) {
             if (points.get(i).failed().hits() < points.get(i).failed().of()) {
@@ -163,17 +165,17 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         return from;
     }
 
-    private Point point(ScenarioRun run, String wanted, EventRecorder events, int event) {
+    private Point measurePoint(ScenarioRun run, String wanted, EventRecorder events, int event) {
         int failed = 0;
         int kept = events.choicesBefore.get(event);
         for (int i = 1; i <= runs; i++) {
             long seed = file.scenario().seed() + i;
-            failed += breaks(wanted, run.run(Choices.prefix(file.choices(), kept, seed))) ? 1 : 0;
+            failed += isViolated(wanted, run.run(Choices.prefix(file.choices(), kept, seed))) ? 1 : 0;
         }
         return new Point(event, events.nanos.get(event), new Proportion(failed, runs));
     }
 
-    private static boolean breaks(String wanted, ScenarioRun.Outcome outcome) {
+    private static boolean isViolated(String wanted, ScenarioRun.Outcome outcome) {
         return Stream.concat(outcome.violations().stream(), outcome.findings().stream())
                         .anyMatch(each -> each.property().equals(wanted))
                 || outcome.expectations().stream()

@@ -205,7 +205,8 @@ class ReplayCommandTest extends CommandTest {
         List<String> differences =
                 Replay.of(now, RunFile.parse(recorded.write()), line -> {}).differences();
         assertThat(differences)
-                .anyMatch(text -> text.matches("left the recording at choice .*, at event [0-9]+; .*"))
+                .anyMatch(text ->
+                        text.matches("the replay diverged from the recording at choice .*, at event [0-9]+; .*"))
                 .anyMatch(text ->
                         text.matches("(event [0-9]+ is the first that differs|the first event that differs is .*)"))
                 .anyMatch(text -> text.startsWith("what differs: "))

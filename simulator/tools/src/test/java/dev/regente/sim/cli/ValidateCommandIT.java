@@ -97,7 +97,7 @@ class ValidateCommandIT extends CommandTest {
             Ones    # n' = n + 2 # k = 1 # ExtraSteps(e, k) == [Two |-> n' = n + 2]  # 0 # the mapping declares: Two
             Ones    # n' = n + 1 # TRUE  #                                           # 2 # 0 of 1 runs accepted
             Ones    # n' = n     # k = 1 #                                           # 2 # 0 of 1 runs accepted
-            Counter # n' = n + 2 # k = 1 #                                           # 0 # warning: the model has no action Next
+            Counter # n' = n + 2 # k = 1 #                                           # 0 # warning: the model has no action named Next
             """)
     void verdictIsNeverEmptyInSilence(String model, String step, String matches, String extra, int status, String said)
             throws IOException {

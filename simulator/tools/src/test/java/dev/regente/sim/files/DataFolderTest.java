@@ -211,9 +211,9 @@ class DataFolderTest {
         Files.writeString(folder.resolve("a.csv"), "1 ms\n");
         Files.writeString(folder.resolve("b.csv"), "2 ms\n");
         SweepPlan plan = new SweepPlan(source(yaml), List.of(), null);
-        assertThat(plan.scenario(1).network().latency()).isEqualTo(new Latency.Measured(List.of(2_000_000L)));
+        assertThat(plan.createScenario(1).network().latency()).isEqualTo(new Latency.Measured(List.of(2_000_000L)));
         Files.writeString(folder.resolve("b.csv"), "3 ms\n");
-        assertThat(plan.scenario(1).network().latency())
+        assertThat(plan.createScenario(1).network().latency())
                 .as("read once")
                 .isEqualTo(new Latency.Measured(List.of(2_000_000L)));
         assertThat(new SweepPlan(source(yaml), List.of(), null).digest()).isNotEqualTo(plan.digest());

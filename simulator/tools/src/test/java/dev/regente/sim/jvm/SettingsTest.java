@@ -207,8 +207,8 @@ class SettingsTest {
                 assertThat(ignored("algorithm: " + name + ", " + setting))
                         .singleElement()
                         .asString()
-                        .startsWith(name + " ignores " + key)
-                        .contains("only bully, ring, random and database");
+                        .startsWith(name + " ignores \"" + key)
+                        .contains("only the algorithms bully, ring, random and database");
             }
             assertThat(ignored("algorithm: dkr", setting.replace(": ", "="))).hasSize(1);
             assertThat(ignored(setting)).isEmpty();

@@ -11,23 +11,23 @@ import org.junit.jupiter.api.condition.OS;
 class LauncherCommandTest {
     @Test
     void commandHasTheUserClassPathOnEverySystem() {
-        assertThat(LauncherCommand.write(false, "./regente", "", "sim", "replay", "a.run"))
+        assertThat(LauncherCommand.format(false, "./regente", "", "sim", "replay", "a.run"))
                 .isEqualTo("./regente sim replay a.run");
-        assertThat(LauncherCommand.write(false, "./regente", "target/classes:lib/a.jar", "sim", "replay", "a.run"))
+        assertThat(LauncherCommand.format(false, "./regente", "target/classes:lib/a.jar", "sim", "replay", "a.run"))
                 .isEqualTo("REGENTE_CLASSPATH=target/classes:lib/a.jar ./regente sim replay a.run");
-        assertThat(LauncherCommand.write(true, ".\\regente", "", "sim", "replay", "C:\\my lab\\a.run"))
+        assertThat(LauncherCommand.format(true, ".\\regente", "", "sim", "replay", "C:\\my lab\\a.run"))
                 .isEqualTo(".\\regente sim replay \"C:\\my lab\\a.run\"");
-        assertThat(LauncherCommand.write(
+        assertThat(LauncherCommand.format(
                         true, "C:\\Meus Arquivos\\eu & ela\\regente.cmd", "", "sim", "replay", "a b.run"))
                 .isEqualTo("C:\\\"Meus Arquivos\"\\\"eu & ela\"\\regente.cmd sim replay \"a b.run\"");
-        assertThat(LauncherCommand.write(true, ".\\regente", "target\\classes;lib\\a.jar", "sim", "replay", "a.run"))
+        assertThat(LauncherCommand.format(true, ".\\regente", "target\\classes;lib\\a.jar", "sim", "replay", "a.run"))
                 .isEqualTo("cmd /c \"set REGENTE_CLASSPATH=target\\classes;lib\\a.jar&& .\\regente sim replay a.run\"");
     }
 
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "asks a POSIX shell")
     void shellReceivesEveryArgumentUnchanged() throws IOException {
-        String command = LauncherCommand.write(
+        String command = LauncherCommand.format(
                 false, "sh", "my lab/it's", "-c", "printf '%s|' \"$REGENTE_CLASSPATH\" \"$0\"", "a $b \"c\".run");
         Process shell = new ProcessBuilder("sh", "-c", command)
                 .redirectErrorStream(true)

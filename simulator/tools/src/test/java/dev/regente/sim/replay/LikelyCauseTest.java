@@ -14,14 +14,14 @@ class LikelyCauseTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             process:mine | 0.4.0 | 21 | your kernel process:mine has changed [^;]*
-            class:a.Mine | 0.3.0 | 21 | your kernel class:a.Mine [^;]*; less likely: Regente 0.3.0 recorded it[^;]*
-            bully        | 0.3.0 | 21 | Regente 0.3.0 recorded it, and this is 0.4.0
+            class:a.Mine | 0.3.0 | 21 | your kernel class:a.Mine [^;]*; less likely: Regente 0.3.0 recorded the run[^;]*
+            bully        | 0.3.0 | 21 | Regente 0.3.0 recorded the run, and this is Regente 0.4.0
             bully        | 0.4.0 | 21 | the simulated code has changed [^;]*
-            bully        |       | 17 | the simulated code [^;]*; less likely: Java 17 recorded it, and this is 21
+            bully        |       | 17 | the simulated code [^;]*; less likely: Java 17 recorded the run, and this is Java 21
             """)
     void causesAreWhatMayHaveChanged(String algorithm, String version, String jdk, String expected) {
         var scenario = ScenarioYaml.read("test", "cluster: { algorithm: '" + algorithm + "' }");
         RunFile file = new RunFile(scenario, null, null, "none", null, version, jdk, List.of());
-        assertThat(Replay.likelyCause(file, "0.4.0", "21")).matches("likely cause: " + expected);
+        assertThat(Replay.describeLikelyCause(file, "0.4.0", "21")).matches("likely cause: " + expected);
     }
 }

@@ -102,7 +102,7 @@ class RunFileTest {
                         outcome.scenario().storage());
         RunFile changed = new RunFile(other, file.choices(), file.fingerprint(), file.violation());
         assertThat(Replay.of(changed, line -> {}).differences())
-                .anyMatch(text -> text.startsWith("left the recording at choice"))
+                .anyMatch(text -> text.startsWith("the replay diverged from the recording at choice"))
                 .anyMatch(text -> text.startsWith("recorded fingerprint"));
     }
 

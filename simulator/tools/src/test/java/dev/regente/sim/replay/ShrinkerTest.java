@@ -111,7 +111,7 @@ class ShrinkerTest {
                 .isLessThanOrEqualTo(12)
                 .isLessThan(result.before().steps());
 
-        List<String> story = CausalHistory.of(failing.system(), result.shrunk(), result.property());
+        List<String> story = CausalHistory.explain(failing.system(), result.shrunk(), result.property());
         assertThat(story.get(0)).startsWith("      (at the start: ").contains("publishes Elected[token=0]");
         assertThat(story.get(story.size() - 1)).startsWith("      Broken: no-stale-writes at ");
         assertThat(story.stream().filter(line -> line.matches(" *[0-9]+\\. .*")))

@@ -20,7 +20,7 @@ class AxisTest {
     })
     void valuesHaveOneUnit(String values, String label, String places) {
         Axis axis = Axis.of("axis", List.of(values.split(" ")));
-        assertThat(axis.label()).isEqualTo(label);
+        assertThat(axis.formatLabel()).isEqualTo(label);
         assertThat(axis.places().values()).map(Object::toString).containsExactly(places.split(" "));
     }
 }

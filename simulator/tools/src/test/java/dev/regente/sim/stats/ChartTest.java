@@ -49,19 +49,19 @@ class ChartTest {
     })
     void ticksAreRoundAndEncloseTheNumbers(double least, double most, boolean logarithmic, String ticks) {
         Scale scale = Scale.of(DoubleStream.of(least, most).summaryStatistics(), logarithmic, 0, 100);
-        assertThat(scale.ticks().stream().map(Numbers::plain)).containsExactly(ticks.split(" "));
+        assertThat(scale.ticks().stream().map(Numbers::formatPlain)).containsExactly(ticks.split(" "));
         assertThat(scale.low()).isLessThanOrEqualTo(least);
         assertThat(scale.high()).isGreaterThanOrEqualTo(most);
-        assertThat(scale.place(scale.low())).isZero();
-        assertThat(scale.place(scale.high())).isEqualTo(100);
+        assertThat(scale.toPixel(scale.low())).isZero();
+        assertThat(scale.toPixel(scale.high())).isEqualTo(100);
     }
 
     /** A paper may be printed in grey: then only markers, fillings and dashes distinguish series. */
     @Test
     void seriesDifferWithoutColoursAndDoNotHideEachOther() {
         Chart chart = new Chart("", "x", "y");
-        IntStream.range(0, 12).forEach(i -> chart.joinedPoints("s" + i, List.of(new Point(1, 1, 0.5))));
-        String grey = chart.svg().replaceAll("#(?!fff)[0-9a-f]{6}", "grey");
+        IntStream.range(0, 12).forEach(i -> chart.addJoinedPoints("s" + i, List.of(new Point(1, 1, 0.5))));
+        String grey = chart.toSvg().replaceAll("#(?!fff)[0-9a-f]{6}", "grey");
         assertThat(Pattern.compile("(stroke-width=.*)/>")
                         .matcher(grey)
                         .results()
@@ -85,17 +85,17 @@ class ChartTest {
                             .hasSize(12);
                 });
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> chart.line("one more", ONE))
+                .isThrownBy(() -> chart.addLine("one more", ONE))
                 .withMessageContaining("at most 12 series");
     }
 
     @Test
     void textsStayTexts() throws Exception {
         String svg = new Chart("a < b & c", "<script>", "y")
-                .classes(List.of("bully", "\"x\""))
-                .points("one", List.of(new Point(1, 1), new Point(2, 2)))
-                .computedBy("0.3.0+abc")
-                .svg();
+                .withCategories(List.of("bully", "\"x\""))
+                .addPoints("one", List.of(new Point(1, 1), new Point(2, 2)))
+                .withProgramVersion("0.3.0+abc")
+                .toSvg();
         assertThat(texts(svg))
                 .contains("a < b & c", "<script>", "bully", "\"x\"")
                 .doesNotContain("one");
@@ -107,14 +107,14 @@ class ChartTest {
         List<Point> fromZero = List.of(new Point(1, 0), new Point(2, 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Chart("", "x", "y")
-                        .line("l", fromZero)
-                        .logarithmic(false, true)
-                        .svg())
+                        .addLine("l", fromZero)
+                        .withLogarithmicAxes(false, true)
+                        .toSvg())
                 .withMessageContaining("a logarithmic axis needs numbers above 0, not 0");
         assertThat(new Chart("", "x", "y")
-                        .points("interval below 0", List.of(new Point(1, 1, 3)))
-                        .logarithmic(true, true)
-                        .svg())
+                        .addPoints("interval below 0", List.of(new Point(1, 1, 3)))
+                        .withLogarithmicAxes(true, true)
+                        .toSvg())
                 .doesNotContain("NaN");
     }
 
@@ -123,10 +123,10 @@ class ChartTest {
     void longNamesFit() throws Exception {
         String name = "{ lognormal: { median: 5ms, p99: 40ms } }";
         String svg = new Chart("n".repeat(90), "x".repeat(90), "y".repeat(90))
-                .classes(List.of(name, "1ms", "2ms"))
-                .points("a".repeat(90), ONE)
-                .points("b", ONE)
-                .svg();
+                .withCategories(List.of(name, "1ms", "2ms"))
+                .addPoints("a".repeat(90), ONE)
+                .addPoints("b", ONE)
+                .toSvg();
         assertThat(elements(svg, "text").stream().filter(each -> each.hasAttribute("textLength")))
                 .hasSize(4);
         assertThat(elements(svg, "text").stream()

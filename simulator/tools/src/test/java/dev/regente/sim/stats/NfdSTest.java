@@ -27,7 +27,7 @@ class NfdSTest {
     }
 
     private static Map<String, Double> measure(String more) {
-        return RunReport.metrics(RunReport.of(run(TIMES, more)));
+        return RunReport.extractMetrics(RunReport.of(run(TIMES, more)));
     }
 
     /** Without heartbeats 5 and 15, node 2 is wrong from 550 to 601 ms and from 1550 to 1601 ms. */

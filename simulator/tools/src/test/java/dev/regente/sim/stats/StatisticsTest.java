@@ -71,20 +71,21 @@ class StatisticsTest {
 
     @Test
     void tablesAreWrittenAsCsvJsonAndMarkdown() {
-        ResultTable table = new ResultTable("name", "value").row("a,b", 1.5).row("c|d", null);
-        assertThat(table.csv()).isEqualTo("name,value\n\"a,b\",1.5\nc|d,\n");
-        assertThat(table.jsonLines())
+        ResultTable table = new ResultTable("name", "value").addRow("a,b", 1.5).addRow("c|d", null);
+        assertThat(table.toCsv()).isEqualTo("name,value\n\"a,b\",1.5\nc|d,\n");
+        assertThat(table.toJsonLines())
                 .isEqualTo("{\"name\":\"a,b\",\"value\":1.5}\n{\"name\":\"c|d\",\"value\":null}\n");
-        assertThat(table.markdown()).isEqualTo("| name | value |\n|---|---|\n| a,b | 1.5 |\n| c\\|d |  |\n");
-        assertThatIllegalArgumentException().isThrownBy(() -> table.row("one"));
+        assertThat(table.toMarkdown()).isEqualTo("| name | value |\n|---|---|\n| a,b | 1.5 |\n| c\\|d |  |\n");
+        assertThatIllegalArgumentException().isThrownBy(() -> table.addRow("one"));
         assertThat(table.withColumn("regente", null)).isSameAs(table);
-        assertThat(table.withColumn("regente", "0.3.0").csv())
+        assertThat(table.withColumn("regente", "0.3.0").toCsv())
                 .isEqualTo("name,value,regente\n\"a,b\",1.5,0.3.0\nc|d,,0.3.0\n");
     }
 
     @Test
     void textInCsvIsNoFormulaAndNumbersStayNumbers() {
-        assertThat(ResultTable.csv(List.of("=1+1", "+A1", "-2+3", "@x", " =1", "=A(1,2)", -1.5, "-3", "-1e-3", "a=b")))
+        assertThat(ResultTable.formatCsvLine(
+                        List.of("=1+1", "+A1", "-2+3", "@x", " =1", "=A(1,2)", -1.5, "-3", "-1e-3", "a=b")))
                 .isEqualTo("'=1+1,'+A1,'-2+3,'@x,' =1,\"'=A(1,2)\",-1.5,-3,-1e-3,a=b\n");
     }
 }

@@ -46,7 +46,7 @@ class WarmUpTest {
     }
 
     private static Map<String, Double> measure(Scenario scenario) {
-        return RunReport.metrics(RunReport.of(new ScenarioRun(scenario).run()));
+        return RunReport.extractMetrics(RunReport.of(new ScenarioRun(scenario).run()));
     }
 
     @ParameterizedTest

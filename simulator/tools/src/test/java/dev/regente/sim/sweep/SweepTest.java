@@ -67,21 +67,21 @@ class SweepTest {
         Merge merge = Merge.of(files);
         Path rows = directory.resolve("merged.jsonl");
         Path table = directory.resolve("merged.csv");
-        merge.jsonLines(rows);
-        merge.csv(table);
+        merge.writeJsonLines(rows);
+        merge.writeCsv(table);
         return (Files.readString(rows) + Files.readString(table)).getBytes(StandardCharsets.UTF_8);
     }
 
     @Test
     void seedVariesFastestAndThenTheLastAxis() {
         assertThat(plan.runs()).isEqualTo(2 * 3 * 20);
-        assertThat(plan.seed(0)).isEqualTo(10);
-        assertThat(plan.seed(19)).isEqualTo(29);
-        assertThat(plan.point(19)).isZero();
-        assertThat(plan.point(20)).isEqualTo(1);
-        assertThat(plan.values(1)).isEqualTo(Map.of("cluster.nodes", "3", "network.loss", "5%"));
-        assertThat(plan.values(3)).isEqualTo(Map.of("cluster.nodes", "5", "network.loss", "0%"));
-        assertThat(plan.scenario(3).cluster().ids()).hasSize(5);
+        assertThat(plan.seedOfRun(0)).isEqualTo(10);
+        assertThat(plan.seedOfRun(19)).isEqualTo(29);
+        assertThat(plan.pointOfRun(19)).isZero();
+        assertThat(plan.pointOfRun(20)).isEqualTo(1);
+        assertThat(plan.labelsAt(1)).isEqualTo(Map.of("cluster.nodes", "3", "network.loss", "5%"));
+        assertThat(plan.labelsAt(3)).isEqualTo(Map.of("cluster.nodes", "5", "network.loss", "0%"));
+        assertThat(plan.createScenario(3).cluster().ids()).hasSize(5);
     }
 
     @Test
@@ -89,13 +89,13 @@ class SweepTest {
         int all = 0;
         for (int k = 0; k < 7; k++) {
             Shard shard = new Shard(k, 7);
-            all += shard.size(plan.runs());
-            for (int place = 0; place < shard.size(plan.runs()); place++) {
-                assertThat(shard.place(shard.run(place))).isEqualTo(place);
+            all += shard.countRuns(plan.runs());
+            for (int place = 0; place < shard.countRuns(plan.runs()); place++) {
+                assertThat(shard.indexOf(shard.runAt(place))).isEqualTo(place);
             }
         }
         assertThat(all).isEqualTo(plan.runs());
-        assertThat(new Shard(6, 7).size(3)).isZero();
+        assertThat(new Shard(6, 7).countRuns(3)).isZero();
         assertThatThrownBy(() -> Shard.parse("7/7")).hasMessageContaining("0/7 to 6/7");
         assertThatThrownBy(() -> Shard.parse("1 of 7")).hasMessageContaining("like 0/100 to 99/100");
     }
@@ -122,13 +122,13 @@ class SweepTest {
                 "{\"i\":1,\"point\":{\"until\":\"2s\",\"a\":\"x,y\"},\"held\":false,"
                         + "\"messages\":{\"VOTE\":{\"sent\":3}},\"electedAtMillis\":null,\"regente\":\"0.3\"}");
         for (String row : rows) {
-            table.add(row);
+            table.registerColumns(row);
         }
-        assertThat(table.header())
+        assertThat(table.formatHeader())
                 .isEqualTo("i,point.until,point.untilMillis,point.a,held,messages.OK.sent,messages.VOTE.sent,"
                         + "electedAtMillis,regente\n");
-        assertThat(table.line(rows.get(0))).isEqualTo("0,500us,0.5,class:X,true,2,0,1.5,0.3\n");
-        assertThat(table.line(rows.get(1))).isEqualTo("1,2s,2000,\"x,y\",false,0,3,,0.3\n");
+        assertThat(table.formatLine(rows.get(0))).isEqualTo("0,500us,0.5,class:X,true,2,0,1.5,0.3\n");
+        assertThat(table.formatLine(rows.get(1))).isEqualTo("1,2s,2000,\"x,y\",false,0,3,,0.3\n");
     }
 
     @Test
@@ -168,7 +168,7 @@ class SweepTest {
         assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("belongs to another sweep");
         plan = before;
         try (ShardFile open = ShardFile.open(file, plan, Shard.WHOLE)) {
-            assertThat(open.done().cardinality()).isEqualTo(plan.runs());
+            assertThat(open.completedRuns().cardinality()).isEqualTo(plan.runs());
             assertThatThrownBy(() -> run(Shard.WHOLE)).hasMessageContaining("by another process");
         }
         run(Shard.WHOLE); // it is free again
@@ -215,7 +215,7 @@ class SweepTest {
         String released = lines[0].replaceAll(",\"program\":.*", "}"); // as release 0.2.0 wrote it
         assertThat(released).isNotEqualTo(lines[0]);
         for (String head : List.of(released.strip(), released.replaceAll("}\\s*$", ",\"program\":\"0\"}"))) {
-            Files.writeString(file(first), head + '\t' + ShardFile.checksum(head) + '\n' + lines[1]);
+            Files.writeString(file(first), head + '\t' + ShardFile.computeChecksum(head) + '\n' + lines[1]);
             assertThatThrownBy(() -> run(first)).hasMessageContaining("has runs of another build of the program");
             assertThat(Merge.of(List.of(file(first), file(second))).hasSeveralPrograms())
                     .isTrue();

@@ -34,6 +34,6 @@ class TlaTest {
     @ParameterizedTest
     @MethodSource("values")
     void valueIsAnExpression(Object value, String expression) {
-        assertThat(Tla.of(value)).isEqualTo(expression);
+        assertThat(Tla.toExpression(value)).isEqualTo(expression);
     }
 }

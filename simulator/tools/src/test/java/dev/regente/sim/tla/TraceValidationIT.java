@@ -8,8 +8,8 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
-import dev.regente.sim.tla.Validation.Result;
-import dev.regente.sim.tla.Validation.Verdict;
+import dev.regente.sim.tla.TraceValidation.Result;
+import dev.regente.sim.tla.TraceValidation.Verdict;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,11 +46,11 @@ class TraceValidationIT {
     private static Scenario scenario(String settings) throws IOException {
         return ScenarioYaml.read(
                 "faults.yaml",
-                Mapping.resource("faults.yaml"),
+                Mapping.readResource("faults.yaml"),
                 Stream.of(settings.split("; ")).map(ScenarioSetting::parse).toList());
     }
 
-    private void add(Validation validation, String settings, int seeds) throws IOException {
+    private void add(TraceValidation validation, String settings, int seeds) throws IOException {
         Scenario scenario = scenario(settings);
         Checker notesFaults = (event, world) -> {
             faults.add(event.kind().word());
@@ -59,13 +59,14 @@ class TraceValidationIT {
         for (int seed = 1; seed <= seeds; seed++) {
             ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
             Choices choices = Choices.unrecorded(seed);
-            validation.add(settings + ", seed " + seed, watcher -> run.run(choices, List.of(watcher, notesFaults)));
+            validation.recordRun(
+                    settings + ", seed " + seed, watcher -> run.run(choices, List.of(watcher, notesFaults)));
         }
     }
 
     /** Checks runs of the variants, and of the mutants, in one process of TLC. */
     private void validate(List<String> variants, List<Mutant> mutants) throws IOException {
-        Validation validation = new Validation(Mapping.of(scenario(variants.get(0))));
+        TraceValidation validation = new TraceValidation(Mapping.of(scenario(variants.get(0))));
         for (String variant : variants) {
             add(validation, variant, SEEDS);
         }

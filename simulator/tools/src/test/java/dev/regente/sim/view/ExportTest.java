@@ -18,7 +18,7 @@ class ExportTest {
     }
 
     private static String export(Export.Format format) throws IOException {
-        return new Export(format, 0, Long.MAX_VALUE, Set.of(), false).of(small());
+        return new Export(format, 0, Long.MAX_VALUE, Set.of(), false).convert(small());
     }
 
     @Test
@@ -62,7 +62,7 @@ class ExportTest {
 
     @Test
     void clocksOfAShiVizLogCountOnlyExportedEvents() throws IOException {
-        assertThat(new Export(Export.Format.SHIVIZ, 1, 5_000_000, Set.of(1, 2), false).of(small()))
+        assertThat(new Export(Export.Format.SHIVIZ, 1, 5_000_000, Set.of(1, 2), false).convert(small()))
                 .isEqualTo("""
                         (?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})
 
@@ -84,7 +84,7 @@ class ExportTest {
     void eventStaysOnItsLineDespiteLineSeparatorsInItsText() throws IOException {
         TraceFile trace = small();
         trace.events().get(0).put("what", "a\u2028b\u2029c\u0085d\re\nf\u0000g");
-        String log = new Export(Export.Format.SHIVIZ, 0, Long.MAX_VALUE, Set.of(), false).of(trace);
+        String log = new Export(Export.Format.SHIVIZ, 0, Long.MAX_VALUE, Set.of(), false).convert(trace);
         assertThat(log).contains("a b c d e f g");
         String body = log.substring(log.indexOf("\n\n") + 2);
         assertThat(Pattern.compile("(?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})")
@@ -97,11 +97,13 @@ class ExportTest {
 
     @Test
     void selectionWithoutEventsIsRejectedWithTheReason() {
-        assertThatThrownBy(() -> new Export(Export.Format.MERMAID, 0, 10, Set.of(7), false).of(small()))
+        assertThatThrownBy(() -> new Export(Export.Format.MERMAID, 0, 10, Set.of(7), false).convert(small()))
                 .hasMessage("--nodes: there is no node 7 in the trace; the nodes are [1, 2, 3]");
-        assertThatThrownBy(() -> new Export(Export.Format.MERMAID, 8_000_000, 9_000_000, Set.of(), false).of(small()))
+        assertThatThrownBy(
+                        () -> new Export(Export.Format.MERMAID, 8_000_000, 9_000_000, Set.of(), false).convert(small()))
                 .hasMessageContaining("the selection has no events");
-        assertThatThrownBy(() -> new Export(Export.Format.PLANTUML, 4_900_000, 5_100_000, Set.of(), false).of(small()))
+        assertThatThrownBy(() ->
+                        new Export(Export.Format.PLANTUML, 4_900_000, 5_100_000, Set.of(), false).convert(small()))
                 .hasMessageContaining("only heartbeats");
     }
 

@@ -17,7 +17,7 @@ class PlaygroundAlgorithmsTest {
     /** Returns the strings of the static list of this name in a script. */
     private static List<String> list(String script, String name) {
         Matcher list = Pattern.compile("static " + name + " = (?:new Set\\()?\\[([^]]*)]")
-                .matcher(ViewerPage.resource(script));
+                .matcher(ViewerPage.readResource(script));
         assertThat(list.find()).as("%s in %s", name, script).isTrue();
         return Pattern.compile("\"([^\"]+)\"")
                 .matcher(list.group(1))
@@ -30,7 +30,7 @@ class PlaygroundAlgorithmsTest {
     void playgroundOffersEveryAlgorithmInBothLanguages() {
         List<String> others = list("playground-setup.js", "ALL");
         List<String> rings = list("playground-setup.js", "RINGS");
-        String words = ViewerPage.resource("playground-words.js");
+        String words = ViewerPage.readResource("playground-words.js");
         assertThat(Algorithms.all())
                 .isNotEmpty()
                 .extracting(SimulatedAlgorithm::name)
@@ -45,7 +45,7 @@ class PlaygroundAlgorithmsTest {
 
     @Test
     void everyBundledScenarioHasAPortugueseTitle() {
-        String titles = ViewerPage.resource("scenario-titles.js");
+        String titles = ViewerPage.readResource("scenario-titles.js");
         assertThat(BundledScenarios.names()).isNotEmpty().allSatisfy(name -> {
             String yaml = BundledScenarios.find(name).orElseThrow();
             assertThat(titles)

@@ -48,8 +48,8 @@ class ViewerPageTest {
                 library.append(Files.readString(file));
             }
         }
-        Matcher names =
-                Pattern.compile("\"(?:\\w+\\.)?(\\w+)\": \"(\\w+)\"").matcher(ViewerPage.resource("state-names.js"));
+        Matcher names = Pattern.compile("\"(?:\\w+\\.)?(\\w+)\": \"(\\w+)\"")
+                .matcher(ViewerPage.readResource("state-names.js"));
         int count = 0;
         for (; names.find(); count++) {
             assertThat(library)

@@ -33,7 +33,7 @@ class FailureCurveTest {
         assertThat(end.failed().interval().low()).isLessThanOrEqualTo(end.share());
         assertThat(end.failed().of()).isEqualTo(20);
         assertThat(curve("ACK_IS_NO_PROMISE", 12, 20)).isEqualTo(curve);
-        assertThat(curve.svg("a lease")).startsWith("<svg").contains("<svg").endsWith("</svg>\n");
+        assertThat(curve.toSvg("a lease")).startsWith("<svg").contains("<svg").endsWith("</svg>\n");
     }
 
     @Test

@@ -17,8 +17,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Checks runs against a model, all in one process of TLC. {@code docs/spec/trace/Validation.tla} describes how. */
-public final class Validation {
+/**
+ * Checks that simulated runs are behaviours of a TLA+ model (trace validation). All runs are checked in a single
+ * process of the model checker TLC. {@code docs/spec/trace/Validation.tla} describes the method.
+ */
+public final class TraceValidation {
     static final String MODULE = "Validation";
 
     private static final Pattern PROGRESS =
@@ -30,23 +33,28 @@ public final class Validation {
 
     /** How a run compares with the model. */
     public enum Result {
-        /** It is a behaviour of the model. */
+        /** The run is a behaviour of the model. */
         ACCEPTED,
-        /** One of its events does not correspond to any step of the model. */
+        /** One of the run's events does not correspond to any step of the model. */
         REJECTED,
-        /** It is a behaviour of the model up to a fault that the model does not describe. */
+        /**
+         * The run is a behaviour of the model up to a fault that the model does not describe. The rest was not checked.
+         */
         INCOMPLETE,
-        /** It matches, but no run of the validation needed a step of the model, so the match says nothing. */
+        /**
+         * The run matches the model, but the model did not have to take a step for any of the runs, so the match proves
+         * nothing.
+         */
         VACUOUS
     }
 
     /**
      * The verdict on a run.
      *
-     * @param events the number of accepted events, without those that cannot concern the model
-     * @param steps the fewest steps that change the model and explain these events
-     * @param lines why it is rejected or incomplete; empty if it is accepted
-     * @param violation the first property or expectation that the simulator found violated; null if none
+     * @param events the number of accepted events, not counting events that are irrelevant to the model
+     * @param steps the smallest number of state-changing model steps that explain these events
+     * @param lines an explanation of why the run was not accepted; empty if it was accepted
+     * @param violation the first property or expectation that the simulator found violated, or null if there was none
      */
     public record Verdict(String name, Result result, int events, int steps, List<String> lines, String violation) {}
 
@@ -59,39 +67,40 @@ public final class Validation {
     private String extraSteps = "";
 
     /** Creates a validation without runs. */
-    public Validation(Mapping mapping) {
+    public TraceValidation(Mapping mapping) {
         this.mapping = mapping;
     }
 
     /**
-     * Records a run.
+     * Executes a run and records its events for the next {@link #check}.
      *
-     * @param simulation runs it with this checker
+     * @param simulation a function that executes the run with the given checker attached, and returns the outcome
      */
-    public void add(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
+    public void recordRun(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
         Recording recording = mapping.recordings().get();
         ScenarioRun.Outcome outcome = simulation.apply(recording);
         String violation = outcome.held() ? null : outcome.firstFailure();
-        Run run = new Run(name, recording.events(), recording.outside().orElse(null), violation);
+        Run run = new Run(name, recording.events(), recording.stopReason().orElse(null), violation);
         events += 1 + run.events().size();
         if (events > Recording.MAX_EVENTS) {
             throw new IllegalArgumentException("with " + name + " there are more than " + Recording.MAX_EVENTS
                     + " events to validate; use fewer seeds at a time");
         }
         runs.add(run);
-        recording.limits().forEach((constant, limit) -> limits.merge(constant, limit, Math::max));
+        recording.requiredConstants().forEach((constant, limit) -> limits.merge(constant, limit, Math::max));
     }
 
     /**
      * Writes the modules to a directory, runs TLC there, and returns a verdict for each run.
      *
-     * @param waiting receives a progress line several times a second
+     * @param onProgress receives a progress line several times a second
      * @throws IllegalArgumentException if TLC reports an error, such as one in a user's mapping
      */
-    public List<Verdict> check(Tlc tlc, Path directory, Consumer<Supplier<String>> waiting) throws IOException {
-        write(directory);
-        String output = tlc.run(directory, MODULE, waiting);
-        // a model with several initial states prints the same report for each
+    public List<Verdict> check(Tlc tlc, Path directory, Consumer<Supplier<String>> onProgress) throws IOException {
+        writeModules(directory);
+        String output = tlc.run(directory, MODULE, onProgress);
+        // A model with several initial states prints the same report for each of them, so only the first reports are
+        // used.
         List<MatchResult> progress =
                 PROGRESS.matcher(output).results().limit(runs.size()).toList();
         if (progress.size() != runs.size() || !output.contains("No error has been found")) {
@@ -105,16 +114,16 @@ public final class Validation {
         }
         List<Verdict> verdicts = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
-            verdicts.add(verdict(runs.get(i), progress.get(i)));
-            extraSteps = unquoted(progress.get(i).group(5)).replace("\"", "");
+            verdicts.add(createVerdict(runs.get(i), progress.get(i)));
+            extraSteps = unescapeQuotes(progress.get(i).group(5)).replace("\"", "");
         }
         if (verdicts.stream().anyMatch(verdict -> verdict.result() != Result.REJECTED && verdict.steps() > 0)) {
             return verdicts;
         }
-        return verdicts.stream().map(Validation::withoutSteps).toList();
+        return verdicts.stream().map(TraceValidation::markVacuous).toList();
     }
 
-    private static Verdict withoutSteps(Verdict verdict) {
+    private static Verdict markVacuous(Verdict verdict) {
         return verdict.result() == Result.ACCEPTED
                 ? new Verdict(
                         verdict.name(),
@@ -127,14 +136,14 @@ public final class Validation {
     }
 
     /**
-     * The names of the mapping's {@code ExtraSteps} that the check has taken; empty if all steps were those of {@code
-     * Next}.
+     * Returns the names of the steps that the check took from the mapping's {@code ExtraSteps} instead of from the
+     * model's {@code Next} action. Returns an empty string if there were none.
      */
     public String extraSteps() {
         return extraSteps;
     }
 
-    private void write(Path directory) throws IOException {
+    private void writeModules(Path directory) throws IOException {
         StringBuilder data = new StringBuilder();
         List<String> names = new ArrayList<>();
         for (Run run : runs) {
@@ -149,7 +158,7 @@ public final class Validation {
         Map<String, String> files = new TreeMap<>(mapping.files());
         files.put(
                 MODULE + ".tla",
-                Mapping.resource("trace/" + MODULE + ".tla")
+                Mapping.readResource("trace/" + MODULE + ".tla")
                         .replace("EXTENDS Mapping,", "EXTENDS " + mapping.module() + ",")
                         .replace("TraceModelNext == Next", "TraceModelNext == " + (mapping.hasNext() ? "Next" : "TRUE"))
                         .replace(
@@ -170,11 +179,11 @@ public final class Validation {
         }
     }
 
-    private static Verdict verdict(Run run, MatchResult progress) {
+    private static Verdict createVerdict(Run run, MatchResult progress) {
         int accepted = Math.max(0, Integer.parseInt(progress.group(1)) - 1);
         int steps = Integer.parseInt(progress.group(3));
         if (accepted < run.events().size()) {
-            List<String> lines = rejection(run.events().get(accepted), progress);
+            List<String> lines = explainRejection(run.events().get(accepted), progress);
             return new Verdict(run.name(), Result.REJECTED, accepted, steps, lines, run.violation());
         }
         return run.outside() == null
@@ -182,40 +191,44 @@ public final class Validation {
                 : new Verdict(run.name(), Result.INCOMPLETE, accepted, steps, List.of(run.outside()), run.violation());
     }
 
-    private static List<String> rejection(Recording.Event event, MatchResult progress) {
+    private static List<String> explainRejection(Recording.Event event, MatchResult progress) {
         int taken = Integer.parseInt(progress.group(2));
         List<List<Object>> steps = event.steps();
         List<String> lines = new ArrayList<>(List.of("event " + event.index() + ": " + event.text()));
         if (taken < steps.size()) {
-            lines.add("the model cannot take the step " + describe(steps.subList(taken, taken + 1))
-                    + (taken == 0 ? "" : " after " + describe(steps.subList(0, taken))));
+            lines.add("the model cannot take the step " + formatSteps(steps.subList(taken, taken + 1))
+                    + (taken == 0 ? "" : " after " + formatSteps(steps.subList(0, taken))));
         } else if (steps.isEmpty()) {
             lines.add("no steps of the model lead to the state of the kernel");
         } else {
-            lines.add("the states differ after " + describe(steps));
+            lines.add("the states differ after " + formatSteps(steps));
         }
         if (progress.group(4).equals(progress.group(1))) {
             lines.add("the mapping has a step here that is no step of Next, nor one of its ExtraSteps");
         }
-        lines.add("model before: " + unquoted(progress.group(6)));
+        lines.add("model before: " + unescapeQuotes(progress.group(6)));
         if (taken > 0 && !steps.isEmpty()) {
-            lines.add("model after:  " + unquoted(progress.group(7)));
+            lines.add("model after:  " + unescapeQuotes(progress.group(7)));
         }
         Object lease = event.fields().get("lease");
-        lines.add("kernel after: " + Tla.of(event.fields().get("state")) + (lease == null ? "" : ", lease " + lease));
+        lines.add("kernel after: " + Tla.toExpression(event.fields().get("state"))
+                + (lease == null ? "" : ", lease " + lease));
         return lines;
     }
 
-    private static String describe(List<List<Object>> steps) {
+    private static String formatSteps(List<List<Object>> steps) {
         return steps.stream()
                 .map(step -> step.get(0)
                         + (step.size() == 1
                                 ? ""
-                                : step.stream().skip(1).map(Tla::of).collect(Collectors.joining(", ", "(", ")"))))
+                                : step.stream()
+                                        .skip(1)
+                                        .map(Tla::toExpression)
+                                        .collect(Collectors.joining(", ", "(", ")"))))
                 .collect(Collectors.joining(", "));
     }
 
-    private static String unquoted(String text) {
+    private static String unescapeQuotes(String text) {
         return text.replace("\\\"", "\"");
     }
 }
