@@ -23,7 +23,7 @@ public record SaleFilter(
     public record Cursor(LocalDate date, long seq) {}
 
     /** Returns the same filter for the page after this sale. */
-    public SaleFilter after(SalesView.ListedSale last) {
+    public SaleFilter forPageAfter(SalesView.ListedSale last) {
         Cursor place = new Cursor(last.sale().date(), last.seq());
         return new SaleFilter(period, seller, store, chain, voided, Optional.of(place));
     }

@@ -449,7 +449,7 @@ public class SalesView {
     }
 
     /** Returns the sequence number of the last sale; 0 if there is none. */
-    public long lastSeq() {
+    public long queryLastSeq() {
         return statements.queryNumber("SELECT MAX(seq) FROM sales");
     }
 

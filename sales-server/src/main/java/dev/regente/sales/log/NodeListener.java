@@ -9,16 +9,16 @@ public interface NodeListener {
      *
      * @param applied the last log index in its database
      */
-    void servingStarted(long token, long applied);
+    void onServingStarted(long token, long applied);
 
     /** Called when this node stops serving under this token, or fails to start serving. */
-    void servingEnded(long token, String reason);
+    void onServingEnded(long token, String reason);
 
     /** Called when the state of this node's log starts or stops preventing it from leading. */
-    void eligibilityChanged(boolean eligible, String reason);
+    void onEligibilityChanged(boolean eligible, String reason);
 
     /** Called when the connection to a peer is opened or closed. */
-    void linkChanged(NodeId peer, boolean up);
+    void onLinkChanged(NodeId peer, boolean up);
 
     /**
      * Called when a peer reports its status.
@@ -26,5 +26,5 @@ public interface NodeListener {
      * @param process a random id that changes when the peer restarts; 0 if not reported
      * @param state why the peer cannot lead; empty if it can
      */
-    void peerReported(NodeId peer, long process, String state);
+    void onPeerReported(NodeId peer, long process, String state);
 }

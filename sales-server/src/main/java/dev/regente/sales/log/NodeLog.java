@@ -129,7 +129,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
             } else {
                 connected.remove(link.peer());
             }
-            listener.linkChanged(link.peer(), link.up());
+            listener.onLinkChanged(link.peer(), link.up());
         } else if (notice instanceof ContactNotice.Received received) {
             NodeId from = received.from();
             if (received.message() instanceof ContactMessage.Address address) {
@@ -143,7 +143,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                 if (before != null && before != 0 && before != address.process()) {
                     onPeerRestarted(from);
                 }
-                listener.peerReported(from, address.process(), address.state());
+                listener.onPeerReported(from, address.process(), address.state());
             } else if (received.message() instanceof ContactMessage.LogEnd extent) {
                 logEnds.put(from, extent.lastIndex());
             } else if (received.message() instanceof ContactMessage.OperatorCommand command) {
@@ -231,7 +231,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     @Override
-    public final boolean serving() {
+    public final boolean isServing() {
         return servingToken() != 0;
     }
 

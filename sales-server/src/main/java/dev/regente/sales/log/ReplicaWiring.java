@@ -40,7 +40,7 @@ public final class ReplicaWiring {
 
                     @Override
                     public String whyNotYet(Roster next) {
-                        return replica.membershipChangeBlocker(next);
+                        return replica.findMembershipChangeBlocker(next);
                     }
                 });
     }

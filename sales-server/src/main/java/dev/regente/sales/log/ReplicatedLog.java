@@ -233,7 +233,7 @@ public class ReplicatedLog extends NodeLog {
 
     @Override
     OptionalLong ageMillis() {
-        return serving() ? OptionalLong.of(0) : freshness.ageMillis();
+        return isServing() ? OptionalLong.of(0) : freshness.ageMillis();
     }
 
     @Override
@@ -307,7 +307,7 @@ public class ReplicatedLog extends NodeLog {
         } else if (notice instanceof ReplicaNotice.SnapshotNeeded needed) {
             snapshots.fetch(needed.from(), needed.base().index());
         } else if (notice instanceof ReplicaNotice.Eligible eligible) {
-            listener.eligibilityChanged(eligible.eligible(), eligible.reason());
+            listener.onEligibilityChanged(eligible.eligible(), eligible.reason());
             if (eligible.reason().equals(ReplicaNotice.Eligible.CANNOT_WRITE)) {
                 onFailure.accept("it cannot write the log to disk. Free up space or repair the disk, then"
                         + " restart the node");
@@ -384,7 +384,7 @@ public class ReplicatedLog extends NodeLog {
             }
             token = newToken;
         }
-        listener.servingStarted(newToken, database.applied());
+        listener.onServingStarted(newToken, database.applied());
     }
 
     private void stopServing(ReplicaNotice.NotServing notice) {
@@ -394,7 +394,7 @@ public class ReplicatedLog extends NodeLog {
                 token = 0;
             }
         }
-        listener.servingEnded(notice.token(), notice.reason());
+        listener.onServingEnded(notice.token(), notice.reason());
     }
 
     // ---- outcomes, on the applier's thread

@@ -30,7 +30,7 @@ public interface SalesLog {
     CompletionStage<?> confirmRead();
 
     /** Returns whether this node is the coordinator and accepts requests, as in {@link #status}. */
-    boolean serving();
+    boolean isServing();
 
     /**
      * Returns a random number that only the nodes of this cluster know, to recognize each other's requests. Never log

@@ -87,7 +87,7 @@ public final class SharedLog extends NodeLog {
     @Override
     public CompletionStage<Decision> submit(Value.Bytes payload) {
         CompletableFuture<Decision> answer = new CompletableFuture<>();
-        if (!serving()) {
+        if (!isServing()) {
             answer.completeExceptionally(LogException.leadershipMoving("this node is not the coordinator"));
         } else if (!queue.offer(new PendingCommand(payload, answer))) {
             answer.completeExceptionally(LogException.notDone("too many requests are already waiting"));
@@ -155,7 +155,7 @@ public final class SharedLog extends NodeLog {
             registeredToken = token;
             refusals = 0;
             lastRefusal = "";
-            listener.servingStarted(token, database.applied());
+            listener.onServingStarted(token, database.applied());
         } catch (SharedDatabase.WriteFailed e) {
             String refusal = token + ": " + e.getMessage();
             if (!refusal.equals(lastRefusal)) {

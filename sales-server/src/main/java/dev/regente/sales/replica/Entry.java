@@ -24,7 +24,7 @@ public record Entry(long term, Value.Bytes payload) {
         return payload.length() == 0;
     }
 
-    int bytes() {
+    int sizeBytes() {
         return payload.length() + OVERHEAD_BYTES;
     }
 

@@ -205,7 +205,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     private void sendReminder(NodeId peer, long index) {
         if (state.roster.contains(peer) && index > 0) {
-            state.host.send(peer, ReplicaMessage.LogEndReply.reminder(index));
+            state.host.send(peer, ReplicaMessage.LogEndReply.createReminder(index));
         }
     }
 
@@ -436,7 +436,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      * current members must first store every committed entry. Otherwise, after two changes in a row, a new majority
      * might have no node in common with the majority that committed an entry.
      */
-    public String membershipChangeBlocker(Roster next) {
+    public String findMembershipChangeBlocker(Roster next) {
         return coordinator.findMembershipChangeBlocker(next);
     }
 

@@ -160,7 +160,7 @@ public final class ReplicaLog {
         long bytes = 0;
         for (long index = from; index <= upTo && batch.size() < limits.entries(); index++) {
             Entry entry = entry(index);
-            bytes += entry.bytes();
+            bytes += entry.sizeBytes();
             if (!batch.isEmpty() && bytes > limits.bytes()) {
                 break;
             }
@@ -307,13 +307,13 @@ public final class ReplicaLog {
         }
         entries.add(entry);
         tickets[at] = ticket;
-        hashes[at] = mix(mix(at == 0 ? baseHash : hashes[at - 1], entry.term()), hash(entry.payload()));
-        bytes += entry.bytes();
+        hashes[at] = mixIntoHash(mixIntoHash(at == 0 ? baseHash : hashes[at - 1], entry.term()), hash(entry.payload()));
+        bytes += entry.sizeBytes();
     }
 
     private void truncate(long from) {
         List<Entry> removed = entries.subList(toOffset(from), entries.size());
-        removed.forEach(entry -> bytes -= entry.bytes());
+        removed.forEach(entry -> bytes -= entry.sizeBytes());
         removed.clear();
         durableIndex = Math.min(durableIndex, from - 1);
     }
@@ -329,8 +329,8 @@ public final class ReplicaLog {
         long kept = 0;
         while (index > base.index()
                 && lastIndex() - index < limits.keptEntries()
-                && kept + entry(index).bytes() <= limits.keptBytes()) {
-            kept += entry(index).bytes();
+                && kept + entry(index).sizeBytes() <= limits.keptBytes()) {
+            kept += entry(index).sizeBytes();
             index--;
         }
         return Math.min(index, upTo);
@@ -342,7 +342,7 @@ public final class ReplicaLog {
         baseHash = hashes[cut - 1];
         base = keepTerm ? positionAt(index) : new Position(0, index);
         List<Entry> removed = entries.subList(0, cut);
-        removed.forEach(entry -> bytes -= entry.bytes());
+        removed.forEach(entry -> bytes -= entry.sizeBytes());
         removed.clear();
         // Allocate new arrays, because the old ones are as large as the log has ever been.
         int size = Math.max(16, 2 * entries.size());
@@ -359,7 +359,7 @@ public final class ReplicaLog {
         entries.clear();
         bytes = 0;
         base = position;
-        baseHash = mix(position.term(), position.index());
+        baseHash = mixIntoHash(position.term(), position.index());
         durableIndex = position.index();
         persistBase(host);
     }
@@ -390,7 +390,7 @@ public final class ReplicaLog {
                     entries.clear();
                     bytes = 0;
                     base = Position.of(rec.get("base"));
-                    baseHash = mix(base.term(), base.index());
+                    baseHash = mixIntoHash(base.term(), base.index());
                     durableIndex = base.index();
                     rec.seq("entries").forEach(entry -> add(Entry.of(entry), RESTORED));
                     promised = Math.max(promised, rec.num("promised"));
@@ -463,7 +463,7 @@ public final class ReplicaLog {
     private void restore(List<Entry> all, List<Long> late) {
         entries.clear();
         bytes = 0;
-        baseHash = mix(base.term(), base.index());
+        baseHash = mixIntoHash(base.term(), base.index());
         int durable = all.size() - late.size();
         for (int i = 0; i < all.size(); i++) {
             add(all.get(i), i < durable ? RESTORED : late.get(i - durable));
@@ -479,7 +479,7 @@ public final class ReplicaLog {
         return hash;
     }
 
-    private static long mix(long hash, long value) {
+    private static long mixIntoHash(long hash, long value) {
         long z = (hash ^ value) * 0xBF58476D1CE4E5B9L + 0x9E3779B97F4A7C15L;
         return (z ^ (z >>> 29)) * 0x94D049BB133111EBL;
     }

@@ -99,7 +99,7 @@ public sealed interface ReplicaMessage {
      */
     record LogEndReply(long nonce, long last, long promised, boolean votes) implements ReplicaMessage {
         /** Creates the reminder that the log of the receiver had at least this many entries. */
-        static LogEndReply reminder(long lastIndex) {
+        static LogEndReply createReminder(long lastIndex) {
             return new LogEndReply(0, lastIndex, 0, true);
         }
 

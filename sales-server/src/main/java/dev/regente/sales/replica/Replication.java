@@ -352,7 +352,7 @@ final class Replication {
     /** Tells a follower what it had acknowledged, and resets its progress. */
     private void sendReminderAndReset(Follower follower) {
         state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
-        state.host.send(follower.id, ReplicaMessage.LogEndReply.reminder(follower.durable));
+        state.host.send(follower.id, ReplicaMessage.LogEndReply.createReminder(follower.durable));
         onNewDisk(follower.id);
     }
 

@@ -53,7 +53,7 @@ final class Housekeeping implements AutoCloseable {
         this.database = database;
         this.log = log;
         this.firstManager = new FirstManagerFile(settings.data);
-        this.sampleLogins = settings.accountRules().sampleLogins();
+        this.sampleLogins = settings.createAccountRules().sampleLogins();
         this.demoData = settings.demoData;
         this.zone = settings.zone;
         this.eachSecond = eachSecond;
@@ -131,7 +131,7 @@ final class Housekeeping implements AutoCloseable {
                             ? "First manager created"
                             : "Skipped the request from init-manager: a manager already exists");
             firstManager.delete();
-        } else if (log.serving()) {
+        } else if (log.isServing()) {
             logOutcome(submit(request.get()), "First manager created", "The first manager was not created");
             firstManager.delete();
         } else {
@@ -165,7 +165,7 @@ final class Housekeeping implements AutoCloseable {
         if (old.isPresent()) {
             warnOnce("the sample manager's account must be closed first, but node "
                     + old.get().id().number() + " runs a release that cannot close accounts. Upgrade all nodes");
-        } else if (log.serving()) {
+        } else if (log.isServing()) {
             logOutcome(
                     submit(command),
                     "Closed the sample manager's account, because its password is public",
@@ -188,7 +188,7 @@ final class Housekeeping implements AutoCloseable {
         }
         if (!database.read(view -> view.isEmpty())) {
             demoData = false;
-        } else if (log.serving()) {
+        } else if (log.isServing()) {
             String hash = PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, DemoData.PASSWORD);
             Command.Seed seed = DemoData.createSeed(hash, LocalDate.now(zone));
             logOutcome(

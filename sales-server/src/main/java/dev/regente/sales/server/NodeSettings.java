@@ -331,11 +331,11 @@ public final class NodeSettings {
         return Preemption.afterStable(twice.compareTo(DEFAULT_HOLD_DOWN) > 0 ? twice : DEFAULT_HOLD_DOWN);
     }
 
-    HttpSettings httpSettings() {
+    HttpSettings createHttpSettings() {
         return http.createSettings(security.insecure());
     }
 
-    AccountRules accountRules() {
+    AccountRules createAccountRules() {
         return new AccountRules(checkDigits, registration == Registration.OPEN, http.isLocalOnly());
     }
 

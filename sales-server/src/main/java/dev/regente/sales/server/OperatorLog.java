@@ -180,13 +180,13 @@ final class OperatorLog implements NodeListener {
     }
 
     @Override
-    public void servingStarted(long token, long applied) {
+    public void onServingStarted(long token, long applied) {
         logAbout(Level.INFO, self, "now accepts sales (token " + token + ", log entry " + applied + ")");
         onChange.run();
     }
 
     @Override
-    public void servingEnded(long token, String reason) {
+    public void onServingEnded(long token, String reason) {
         onChange.run();
         if (!reason.equals("token-taken-back")) {
             logAbout(Level.INFO, self, "does not accept sales (token " + token + "): " + describe(reason));
@@ -194,7 +194,7 @@ final class OperatorLog implements NodeListener {
     }
 
     @Override
-    public synchronized void eligibilityChanged(boolean eligible, String reason) {
+    public synchronized void onEligibilityChanged(boolean eligible, String reason) {
         ineligibleReason = eligible ? "" : describe(reason);
         logAbout(
                 Level.INFO,
@@ -212,7 +212,7 @@ final class OperatorLog implements NodeListener {
     }
 
     @Override
-    public synchronized void linkChanged(NodeId peer, boolean up) {
+    public synchronized void onLinkChanged(NodeId peer, boolean up) {
         if (up) {
             connected.add(peer);
             log.accept(Level.INFO, "Connected to node " + peer.number() + ".");
@@ -231,7 +231,7 @@ final class OperatorLog implements NodeListener {
 
     /** Logs whether a node that reconnects was restarted or paused, and any change in the status that it reports. */
     @Override
-    public synchronized void peerReported(NodeId peer, long process, String state) {
+    public synchronized void onPeerReported(NodeId peer, long process, String state) {
         Long before = process == 0 ? null : processes.put(peer, process);
         if (before != null && disconnected.remove(peer)) {
             logAbout(

@@ -43,8 +43,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.event.Level;
 
 /**
- * A running sales server: it consists of the database, the command log, the leader election and the HTTP server. It is
- * started and closed once.
+ * A running sales server, which consists of the database, the command log, the leader election and the HTTP server. It
+ * is started and closed once.
  */
 public final class SalesNode implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SalesNode.class);
@@ -154,10 +154,10 @@ public final class SalesNode implements AutoCloseable {
     private static void checkBeforeWarmUp(NodeSettings settings, Election election) throws StartException {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(settings.http.address.host(), settings.http.address.port()));
-            settings.httpSettings()
+            settings.createHttpSettings()
                     .tls()
                     .ifPresent(files ->
-                            ServerTls.read(files, settings.httpSettings().publicHost()));
+                            ServerTls.read(files, settings.createHttpSettings().publicHost()));
             election.control().checkData();
             election.control().checkNetwork();
         } catch (ElectionStartException | IllegalArgumentException e) {
@@ -220,11 +220,11 @@ public final class SalesNode implements AutoCloseable {
                         .correction()),
                 settings.zone,
                 settings.sessionTtl,
-                settings.accountRules(),
+                settings.createAccountRules(),
                 PasswordHasher.DEFAULT_COST,
                 recentEvents,
                 demo);
-        http = SalesHttp.start(settings.httpSettings(), services, createHealthView());
+        http = SalesHttp.start(settings.createHttpSettings(), services, createHealthView());
         parts.push(http);
         URI url = settings.http.advertisedUrl(http.port());
 
@@ -393,7 +393,7 @@ public final class SalesNode implements AutoCloseable {
     }
 
     private void transferLeadership() {
-        if (!parts.isEmpty() && !failure.isDone() && log.serving()) {
+        if (!parts.isEmpty() && !failure.isDone() && log.isServing()) {
             try {
                 election.handOff(0).get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {

@@ -184,8 +184,8 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     private SalesNode awaitCoordinator() throws IOException, InterruptedException {
-        await(() -> nodes.stream().anyMatch(node -> node.log().serving()));
-        return nodes.stream().filter(node -> node.log().serving()).findFirst().orElse(nodes.get(0));
+        await(() -> nodes.stream().anyMatch(node -> node.log().isServing()));
+        return nodes.stream().filter(node -> node.log().isServing()).findFirst().orElse(nodes.get(0));
     }
 
     private void await(CompletableFuture<?> future) throws IOException, InterruptedException {

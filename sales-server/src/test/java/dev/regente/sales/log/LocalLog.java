@@ -84,7 +84,7 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     }
 
     @Override
-    public boolean serving() {
+    public boolean isServing() {
         return status().serving();
     }
 

@@ -79,7 +79,7 @@ class ReplicatedLogTest {
                         true,
                         new IgnoringListener() {
                             @Override
-                            public void servingStarted(long token, long applied) {
+                            public void onServingStarted(long token, long applied) {
                                 served.incrementAndGet();
                             }
                         },
@@ -253,7 +253,7 @@ class ReplicatedLogTest {
         log.onReplica(new ReplicaNotice.Committed(1, 4, NOTHING, 0));
         log.onReplica(new ReplicaNotice.Serving(4));
         awaitApplied();
-        assertThat(log.serving()).isTrue();
+        assertThat(log.isServing()).isTrue();
         var sale = log.submit(SEED).toCompletableFuture();
         var read = log.confirmRead().toCompletableFuture();
         long request = ((ReplicaAsk.Propose) asked.get(asked.size() - 2)).request();
@@ -269,7 +269,7 @@ class ReplicatedLogTest {
                     .isTrue();
             assertThat(log.unhealthyReason())
                     .hasValueSatisfying(why -> assertThat(why).contains("sales.db"));
-            assertThat(log.serving()).isFalse();
+            assertThat(log.isServing()).isFalse();
             assertThat(failure).isNotDone();
             statement.execute("ROLLBACK");
         }

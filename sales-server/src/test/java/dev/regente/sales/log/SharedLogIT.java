@@ -43,10 +43,10 @@ class SharedLogIT {
             execute(url, "ALTER TABLE meta RENAME TO away");
             log.onElection(new ElectionEvent(ElectionEvent.Kind.ELECTED, SELF, 3, true, "", null, 0, 0));
             TimeUnit.MILLISECONDS.sleep(500);
-            assertThat(log.serving()).isFalse();
+            assertThat(log.isServing()).isFalse();
             execute(url, "ALTER TABLE away RENAME TO meta");
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-            while (!log.serving()) {
+            while (!log.isServing()) {
                 assertThat(System.nanoTime()).as("it serves").isLessThan(end);
                 TimeUnit.MILLISECONDS.sleep(20);
             }

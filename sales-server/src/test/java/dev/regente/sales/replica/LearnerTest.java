@@ -205,9 +205,9 @@ class LearnerTest {
     @Test
     void reminderOfLostEntryEndsVote() {
         TestReplica node = TestReplica.with(3, 1, 1);
-        node.receive(N2, LogEndReply.reminder(2));
+        node.receive(N2, LogEndReply.createReminder(2));
         assertThat(node.output()).as("it has that entry").isEmpty();
-        node.receive(N2, LogEndReply.reminder(3));
+        node.receive(N2, LogEndReply.createReminder(3));
         assertThat(node.output()).contains("notice Eligible[eligible=false, reason=returned-from-copy]");
         assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
     }
@@ -245,7 +245,7 @@ class LearnerTest {
         TestReplica node = returned(new Position(1, 2), new Position(1, 2), 1, 1);
         long first = node.nonce();
         assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
-        node.receive(N2, LogEndReply.reminder(9));
+        node.receive(N2, LogEndReply.createReminder(9));
         assertThat(node.nonce()).isNotEqualTo(first);
         node.makeDurable();
         answer(node, N2, new Position(3, 9));

@@ -17,7 +17,7 @@ class NodeSettingsTest {
     @Test
     void defaultLimitsAllowBenchmarkAndImport() {
         RequestLimits defaults = NodeSettings.parse("--id=1", "--peers=1=127.0.0.1:1", "--http=127.0.0.1:0", "--data=d")
-                .httpSettings()
+                .createHttpSettings()
                 .limits();
         // 64 clients with one session, and five times what was ever measured here
         assertThat(defaults.session().orElseThrow().perSecond()).isGreaterThanOrEqualTo(20_000);
@@ -38,15 +38,15 @@ class NodeSettingsTest {
             "--insecure --advertise http://10.0.0.1:8101"
         }) {
             String options = (reachable.contains("--http ") ? LOCAL.replaceAll("--http .*", "") : LOCAL) + reachable;
-            assertThat(settings(options).accountRules().sampleLogins()).isFalse();
+            assertThat(settings(options).createAccountRules().sampleLogins()).isFalse();
             assertThatThrownBy(() -> settings(options + " " + option))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(option + " ")
                     .hasMessageContaining("must be loopback addresses");
         }
-        assertThat(settings(LOCAL + option).accountRules().sampleLogins()).isTrue();
+        assertThat(settings(LOCAL + option).createAccountRules().sampleLogins()).isTrue();
         assertThat(settings(LOCAL + "--advertise http://localhost:8101 " + option)
-                        .accountRules()
+                        .createAccountRules()
                         .sampleLogins())
                 .isTrue();
     }
@@ -93,8 +93,10 @@ class NodeSettingsTest {
 
     @Test
     void sellersRegisterThemselvesUnlessManagersDo() {
-        assertThat(settings(LOCAL).accountRules().openRegistration()).isTrue();
-        assertThat(settings(LOCAL + "--registration MANAGERS").accountRules().openRegistration())
+        assertThat(settings(LOCAL).createAccountRules().openRegistration()).isTrue();
+        assertThat(settings(LOCAL + "--registration MANAGERS")
+                        .createAccountRules()
+                        .openRegistration())
                 .isFalse();
     }
 

@@ -26,9 +26,9 @@ class OperatorLogTest {
         on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
         on(ElectionEvent.Kind.SUSPECT, N3, 0, "connection-closed");
         on(ElectionEvent.Kind.LEADER, null, 0, "connection-closed");
-        log.linkChanged(N3, false);
+        log.onLinkChanged(N3, false);
         on(ElectionEvent.Kind.LEADER, N2, 2, "heard");
-        log.linkChanged(N3, true);
+        log.onLinkChanged(N3, true);
         assertThat(lines)
                 .containsExactly(
                         "INFO Node 3 is now the coordinator (term 1).",
@@ -53,12 +53,12 @@ class OperatorLogTest {
     /** To explain an outage, operators need to know whether a node died or was paused, and what it reported before. */
     @Test
     void returningNodeIsLoggedAsRestartedOrPaused() {
-        log.peerReported(N2, 7, "");
-        log.linkChanged(N2, false);
-        log.peerReported(N2, 7, "");
-        log.peerReported(N2, 7, "its disk is full");
-        log.linkChanged(N2, false);
-        log.peerReported(N2, 8, "");
+        log.onPeerReported(N2, 7, "");
+        log.onLinkChanged(N2, false);
+        log.onPeerReported(N2, 7, "");
+        log.onPeerReported(N2, 7, "its disk is full");
+        log.onLinkChanged(N2, false);
+        log.onPeerReported(N2, 8, "");
         assertThat(lines)
                 .containsExactly(
                         "WARN Lost the connection to node 2. Check that it is running and reachable.",
@@ -72,7 +72,7 @@ class OperatorLogTest {
     /** The state comes from another node, and must not be able to forge a log line or control a terminal. */
     @Test
     void controlCharactersInPeerStateAreReplacedBySpaces() {
-        log.peerReported(N2, 7, "line\nescape\u001Bnext\u0085csi\u009Boverride\u202Eisolate\u2066end");
+        log.onPeerReported(N2, 7, "line\nescape\u001Bnext\u0085csi\u009Boverride\u202Eisolate\u2066end");
         assertThat(lines)
                 .containsExactly("WARN Node 2 reports that it cannot become the coordinator for now:"
                         + " line escape next csi override isolate end.");
@@ -94,12 +94,12 @@ class OperatorLogTest {
     @Test
     void gracefulShutdownOfPeerIsNoWarningButItsNextCrashIs() {
         on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
-        log.peerReported(N3, 7, OperatorLog.SHUTTING_DOWN);
+        log.onPeerReported(N3, 7, OperatorLog.SHUTTING_DOWN);
         on(ElectionEvent.Kind.SUSPECT, N3, 0, "connection-closed");
         on(ElectionEvent.Kind.LEADER, null, 0, "connection-closed");
-        log.linkChanged(N3, false);
-        log.peerReported(N3, 8, "");
-        log.linkChanged(N3, false);
+        log.onLinkChanged(N3, false);
+        log.onPeerReported(N3, 8, "");
+        log.onLinkChanged(N3, false);
         assertThat(lines)
                 .containsExactly(
                         "INFO Node 3 is now the coordinator (term 1).",
@@ -116,7 +116,7 @@ class OperatorLogTest {
         on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
         lines.clear();
         log.markStopping();
-        log.linkChanged(N3, false);
+        log.onLinkChanged(N3, false);
         on(ElectionEvent.Kind.LEADER, null, 0, "closed");
         assertThat(lines).isEmpty();
     }

@@ -65,7 +65,7 @@ class ReleasedDataIT {
                 TestCluster.ALONE,
                 "--no-rehearsal"));
         address = "http://127.0.0.1:" + node.httpPort();
-        while (!node.log().serving()) {
+        while (!node.log().isServing()) {
             Thread.sleep(10);
         }
         return node;

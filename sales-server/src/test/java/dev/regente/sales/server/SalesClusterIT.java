@@ -292,7 +292,7 @@ class SalesClusterIT {
     }
 
     private static long countSales(int node) {
-        return cluster.node(node).database().read(view -> view.lastSeq());
+        return cluster.node(node).database().read(view -> view.queryLastSeq());
     }
 
     private static String explanation(int node) {

@@ -142,7 +142,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     boolean serves(int id) {
-        return nodes.get(id).log().serving();
+        return nodes.get(id).log().isServing();
     }
 
     /** Adds the times of a cluster whose coordinator outlasts the pauses of a busy machine. */

@@ -29,7 +29,7 @@ public record ClientIdentifier(SalesLog log, List<AddressRange> proxies) {
 
     /** Returns the key that identifies the client: its IPv4 address, or the /64 network of its IPv6 address. */
     public String identify(Exchange exchange) {
-        String client = exchange.ip();
+        String client = exchange.remoteAddress();
         List<String> via = proxies.isEmpty() ? List.of() : exchange.headers("X-Forwarded-For");
         // Each proxy appends the address that it saw. Read from the end, because a client can forge the earlier
         // entries.

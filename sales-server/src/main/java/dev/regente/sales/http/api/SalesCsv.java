@@ -129,7 +129,7 @@ final class SalesCsv {
                                 } else if (last) {
                                     done.complete(null);
                                 } else {
-                                    writePage(filter.after(page.get(PAGE_SIZE - 1)), false);
+                                    writePage(filter.forPageAfter(page.get(PAGE_SIZE - 1)), false);
                                 }
                             },
                             threads);

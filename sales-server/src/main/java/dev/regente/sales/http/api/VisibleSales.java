@@ -40,7 +40,7 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
         while (!page.isEmpty()) {
             limits.checkTime();
             page.forEach(listed -> each.accept(toRecorded(listed.sale())));
-            page = page.size() < PAGE ? List.of() : view.list(filter.after(page.get(PAGE - 1)), PAGE);
+            page = page.size() < PAGE ? List.of() : view.list(filter.forPageAfter(page.get(PAGE - 1)), PAGE);
         }
     }
 

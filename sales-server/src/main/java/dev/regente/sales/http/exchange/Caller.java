@@ -17,10 +17,10 @@ public record Caller(User user, Value.Bytes session) {
 
     /** Returns the SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
     public static Value.Bytes hash(String token) {
-        return Value.of(sha256(token.getBytes(StandardCharsets.UTF_8)));
+        return Value.of(computeSha256(token.getBytes(StandardCharsets.UTF_8)));
     }
 
-    public static byte[] sha256(byte[] bytes) {
+    public static byte[] computeSha256(byte[] bytes) {
         try {
             return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {

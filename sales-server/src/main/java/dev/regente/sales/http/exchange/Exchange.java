@@ -109,7 +109,7 @@ public final class Exchange {
         return request.getHeaders().getCSV(name, false);
     }
 
-    public String ip() {
+    public String remoteAddress() {
         return Request.getRemoteAddr(request);
     }
 
@@ -180,7 +180,7 @@ public final class Exchange {
         byte[] sent = content;
         boolean compressible = type.equals(Json.TYPE) || type.equals(Problem.TYPE) || type.startsWith("text/");
         if (content.length >= MIN_GZIP_BYTES && compressible && acceptsGzip()) {
-            sent = gzip(content);
+            sent = compress(content);
             setHeader("Content-Encoding", "gzip");
             response.getHeaders().add("Vary", "Accept-Encoding");
         }
@@ -199,7 +199,7 @@ public final class Exchange {
         return accepted != null && accepted.contains("gzip");
     }
 
-    private static byte[] gzip(byte[] content) {
+    private static byte[] compress(byte[] content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(content.length / 4);
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
             out.write(content);

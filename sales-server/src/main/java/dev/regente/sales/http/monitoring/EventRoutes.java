@@ -61,14 +61,15 @@ public final class EventRoutes implements AutoCloseable {
     private long ticks;
     private String lastLeadership = "";
 
-    @SuppressWarnings("FutureReturnValueIgnored") // a daemon thread, and tick logs its errors
+    @SuppressWarnings("FutureReturnValueIgnored") // a daemon thread, and pollForEvents logs its errors
     public EventRoutes(RouteContext services, SalesGateway api) {
         this.services = services;
         this.api = api;
         thread.scheduleWithFixedDelay(
-                Threads.withFailureReporting(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+                Threads.withFailureReporting(this::pollForEvents), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
+    /** Opens an event stream for a client. The returned stage completes when the stream ends. */
     public CompletionStage<?> listen(Exchange exchange) {
         if (!slots.tryAcquire()) {
             throw Problem.retryLater(
@@ -96,7 +97,7 @@ public final class EventRoutes implements AutoCloseable {
         }
         Value.Bytes session = exchange.requireSession();
         Optional<SalesData.Login> login = services.database().findLogin(session);
-        if (login.isEmpty() && !services.log().serving() && System.nanoTime() - endNanos < 0) {
+        if (login.isEmpty() && !services.log().isServing() && System.nanoTime() - endNanos < 0) {
             return CompletableFuture.runAsync(
                             () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
                     .thenCompose(later -> awaitManagerSession(exchange, endNanos));
@@ -137,7 +138,7 @@ public final class EventRoutes implements AutoCloseable {
         String id = exchange.header("Last-Event-ID");
         String given = id != null ? id : exchange.queryParam("after");
         if (given == null || given.isBlank()) {
-            return services.database().read(view -> new EventId(view.lastSeq(), view.appliedIndex()));
+            return services.database().read(view -> new EventId(view.queryLastSeq(), view.appliedIndex()));
         }
         return EventId.parse(given.strip())
                 .orElseThrow(() -> Problem.of(
@@ -147,7 +148,7 @@ public final class EventRoutes implements AutoCloseable {
                                 + " stream, such as 12-34"));
     }
 
-    private void tick() {
+    private void pollForEvents() {
         try {
             if (!listeners.isEmpty()) {
                 // A paused node sends nothing.
@@ -224,7 +225,7 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     private static SalesUpdate readUpdate(SalesView view, EventId position) {
-        long last = view.lastSeq();
+        long last = view.queryLastSeq();
         long missed = last - position.sale();
         if (missed > MAX_REPLAYED) {
             return new SalesUpdate(missed, List.of(), List.of(), new EventId(last, position.entry()));

@@ -94,7 +94,7 @@ public final class PageRoutes {
     }
 
     private static Page createPage(byte[] bytes, String type) {
-        return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.sha256(bytes), 0, 8) + '"');
+        return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.computeSha256(bytes), 0, 8) + '"');
     }
 
     public void addTo(RouteTable routes) {

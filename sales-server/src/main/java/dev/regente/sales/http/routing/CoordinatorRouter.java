@@ -93,7 +93,7 @@ public final class CoordinatorRouter {
     /** Answers the request, redirects or forwards it, or holds it until a coordinator is known. */
     private CompletableFuture<Void> route(Request request) {
         Exchange exchange = request.exchange();
-        if (log.serving()) {
+        if (log.isServing()) {
             return answer(request)
                     .exceptionallyCompose(failure -> isLeadershipTransfer(failure) && mayHold(request)
                             ? hold(request, true)
@@ -174,7 +174,7 @@ public final class CoordinatorRouter {
      * serves as the coordinator or knows a different one.
      */
     private boolean hasCoordinatorChanged(URI coordinator) {
-        return log.serving()
+        return log.isServing()
                 || log.status()
                         .leaderHttp()
                         .filter(known -> !known.equals(coordinator))

@@ -72,7 +72,7 @@ final class HeldRequests {
 
     private void poll() {
         pollScheduled.set(false);
-        boolean serving = log.serving();
+        boolean serving = log.isServing();
         boolean coordinatorKnown = serving || log.status().leaderHttp().isPresent();
         long now = System.nanoTime();
         for (HeldRequest request : waiting.stream()

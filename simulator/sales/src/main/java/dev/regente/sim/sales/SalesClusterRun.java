@@ -61,7 +61,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
         this.removed = removed;
         this.hasFixedMembers = !scenario.changesMembers();
         this.operator = new MemberOperator(scenario, false, (leader, next) -> findReplica(world, leader)
-                .membershipChangeBlocker(next)
+                .findMembershipChangeBlocker(next)
                 .isEmpty());
     }
 

@@ -39,7 +39,7 @@ final class ServiceClients implements Checker {
     private static final int CLIENTS = 4;
     private static final long TIMEOUT = SECOND;
     /**
-     * The time from the start of the audit to the end of the run. By then the nodes must long have agreed on a leader.
+     * How long before the end of the run the auditor starts to read. The nodes must have agreed on a leader by then.
      */
     private static final long AUDIT_BEFORE_END = SalesNodes.FAULT_FREE_NANOS - SalesNodes.AGREED_NANOS;
 
