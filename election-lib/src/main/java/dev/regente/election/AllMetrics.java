@@ -27,7 +27,7 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
             try {
                 call.accept(metrics);
             } catch (Throwable e) {
-                // most are called on the event loop, which must not fail with them
+                // Most are called on the event loop, which must not fail with them.
                 if (!failed.getAndSet(true)) {
                     SupervisedThread.log(
                             () -> LOG.error("metrics of the application failed (further failures are not logged)", e));

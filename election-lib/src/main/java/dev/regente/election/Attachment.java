@@ -211,7 +211,7 @@ public final class Attachment<M> {
         return name;
     }
 
-    /** Whether the members can change while this kernel runs. */
+    /** Returns whether the members can change while this kernel runs. */
     boolean followsMembers() {
         return memberChanges != null;
     }

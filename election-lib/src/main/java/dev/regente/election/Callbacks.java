@@ -66,8 +66,9 @@ final class Callbacks {
             Durations.check(first, "time to wait after a failed onElected");
             Durations.check(most, "longest time to wait after a failed onElected");
             if (first.compareTo(most) > 0) {
-                throw new IllegalArgumentException("the time to wait after a failed onElected (" + Durations.text(first)
-                        + ") must not be longer than the longest one (" + Durations.text(most) + ")");
+                throw new IllegalArgumentException(
+                        "the time to wait after a failed onElected (" + Durations.format(first)
+                                + ") must not be longer than the longest one (" + Durations.format(most) + ")");
             }
         }
     }
@@ -181,7 +182,7 @@ final class Callbacks {
      */
     Runnable createRevocationTask(Lead lead, RevokeReason reason) {
         Runnable call = () -> revoked.accept(lead, reason);
-        return () -> SupervisedThread.insist(OUT_OF_MEMORY_RETRY_NANOS, call);
+        return () -> SupervisedThread.retryOnOutOfMemory(OUT_OF_MEMORY_RETRY_NANOS, call);
     }
 
     /** Returns the exception of the last {@code onElected} call in one line; null if it did not throw. Thread-safe. */

@@ -69,17 +69,17 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at one
-     * instant. But the leadership may end before the next line of the program runs: only a token protects a write.
+     * Returns whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at
+     * one instant. But the leadership may end before the next line of the program runs: only a token protects a write.
      */
     @Override
     public boolean isLeader() {
-        return state.validLead() != null;
+        return state.findValidLead() != null;
     }
 
     @Override
     public Optional<Lead> lead() {
-        return Optional.ofNullable(state.validLead());
+        return Optional.ofNullable(state.findValidLead());
     }
 
     /** Work that needs the leadership. */
@@ -91,7 +91,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     @Override
     public <X extends Exception> void runIfLeader(LeaderWork<X> work) throws X {
-        Lead lead = state.validLead();
+        Lead lead = state.findValidLead();
         if (lead == null) {
             Leadership known = state.leadership();
             throw new NotLeaderException("node " + config().self().number() + " does not lead"
@@ -193,7 +193,7 @@ public final class Election implements LeaderElection, AutoCloseable {
     public Explanation explain() {
         Explanation answer = node.explain(() -> local.driver().explain(), List.of(local));
         String failure = state.stopReason();
-        // a named election may have left while its node runs
+        // A named election may have left while its node runs.
         boolean hasLeft = state.hasLeft() && !answer.key().equals(Explanation.NOT_STARTED);
         return failure != null || hasLeft || answer.key().equals(Explanation.STOPPED)
                 ? Explanation.of(Explanation.STOPPED).with("reason", failure == null ? "closed" : failure)

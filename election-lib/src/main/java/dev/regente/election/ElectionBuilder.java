@@ -63,7 +63,7 @@ public final class ElectionBuilder {
         this.cluster = cluster;
     }
 
-    /** The number of this node, 1 or more. */
+    /** Sets the number of this node, 1 or more. */
     public ElectionBuilder node(int id) {
         self = id;
         return this;
@@ -142,19 +142,19 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** The safety level; default {@link Safety#LEASED}. */
+    /** Sets the safety level; default {@link Safety#LEASED}. */
     public ElectionBuilder safety(Safety level) {
         safety = Objects.requireNonNull(level, "safety");
         return this;
     }
 
-    /** The algorithm that chooses candidates; default {@link Algorithm#BULLY}. */
+    /** Sets the algorithm that chooses candidates; default {@link Algorithm#BULLY}. */
     public ElectionBuilder algorithm(Algorithm choice) {
         algorithm = Objects.requireNonNull(choice, "algorithm");
         return this;
     }
 
-    /** The time between two heartbeats of a leader; default 100 ms. */
+    /** Sets the time between two heartbeats of a leader; default 100 ms. */
     public ElectionBuilder heartbeat(Duration interval) {
         heartbeat = Objects.requireNonNull(interval, "heartbeat");
         return this;
@@ -179,15 +179,15 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** The largest error of a clock's rate, in millionths; default 10000, which is 1 %. */
+    /** Sets the largest error of a clock's rate, in millionths; default 10000, which is 1 %. */
     public ElectionBuilder maxClockDriftPpm(long ppm) {
         driftPpm = ppm;
         return this;
     }
 
     /**
-     * How far the wall clocks of the nodes may differ; default 10 s. A larger difference is logged, and shown by {@link
-     * Election#explain}. The election itself does not use wall clocks.
+     * Sets how far the wall clocks of the nodes may differ; default 10 s. A larger difference is logged, and shown
+     * by {@link Election#explain}. The election itself does not use wall clocks.
      */
     public ElectionBuilder clockTolerance(Duration difference) {
         clockTolerance = Objects.requireNonNull(difference, "clockTolerance");
@@ -195,7 +195,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * The priority of this node; default 0. A node of higher priority is preferred, then one of higher number.
+     * Sets the priority of this node; default 0. A node of higher priority is preferred, then one of higher number.
      * {@link #NEVER} makes a voter a witness.
      */
     public ElectionBuilder priority(int rank) {
@@ -204,8 +204,8 @@ public final class ElectionBuilder {
     }
 
     /**
-     * The role of this node; default voter. The other nodes must list an observer as an observer, since it does not
-     * vote.
+     * Sets the role of this node; default voter. The other nodes must list an observer as an observer, since it does
+     * not vote.
      */
     public ElectionBuilder role(Role ownRole) {
         role = ownRole.toRosterRole();
@@ -219,7 +219,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Whether a node of higher rank replaces a leader of lower rank; default {@link Preemption#sticky}. */
+    /** Sets whether a node of higher rank replaces a leader of lower rank; default {@link Preemption#sticky}. */
     public ElectionBuilder preemption(Preemption policy) {
         preemption = Objects.requireNonNull(policy, "preemption");
         return this;
@@ -254,7 +254,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** The directory in which this node keeps its votes. It is created if it does not exist. */
+    /** Sets the directory in which this node keeps its votes. It is created if it does not exist. */
     public ElectionBuilder data(Path directory) {
         data = directory;
         return this;
@@ -512,7 +512,7 @@ public final class ElectionBuilder {
 
     private ElectionConfig createPeerConfig(int number) {
         Roster roster = peers.createRoster(number, role, priority);
-        Map<NodeId, String> addresses = peers.addresses();
+        Map<NodeId, String> addresses = peers.collectAddresses();
         NodeId id = NodeId.of(number);
         return createConfig(id, roster, addresses, bind == null ? addresses.get(id) : bind);
     }

@@ -93,9 +93,10 @@ public record ElectionConfig(
         Durations.check(clockTolerance, "clock tolerance");
         check(
                 heartbeat.compareTo(MIN_HEARTBEAT) >= 0,
-                "the heartbeat (" + Durations.text(heartbeat) + ") must be at least " + Durations.text(MIN_HEARTBEAT));
+                "the heartbeat (" + Durations.format(heartbeat) + ") must be at least "
+                        + Durations.format(MIN_HEARTBEAT));
         Times times = createTimes(heartbeat, timeout, lease, driftPpm);
-        settings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
+        createSettings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
         checkHoldDown(preemption, timeout, "timeout");
         if (safety == Safety.LEASED) {
             checkHoldDown(preemption, lease, "lease");
@@ -293,8 +294,8 @@ public record ElectionConfig(
         Duration holdDown = Duration.ofNanos(policy.holdDownNanos());
         check(
                 policy.kind() != PreemptionPolicy.Kind.AFTER_STABLE || holdDown.compareTo(least) > 0,
-                "the hold-down (" + Durations.text(holdDown) + ") must be longer than the " + name + " ("
-                        + Durations.text(least) + ")");
+                "the hold-down (" + Durations.format(holdDown) + ") must be longer than the " + name + " ("
+                        + Durations.format(least) + ")");
     }
 
     /**
@@ -321,8 +322,8 @@ public record ElectionConfig(
                     + " that this library is tested with: make the others observers");
         }
         if (timeout.compareTo(heartbeat.multipliedBy(3)) < 0) {
-            lines.add("the timeout (" + Durations.text(timeout) + ") is less than three heartbeats ("
-                    + Durations.text(heartbeat) + " each): one late heartbeat starts an election");
+            lines.add("the timeout (" + Durations.format(timeout) + ") is less than three heartbeats ("
+                    + Durations.format(heartbeat) + " each): one late heartbeat starts an election");
         }
         long local = addresses.values().stream()
                 .filter(text -> Address.parse(text).isLoopback())
@@ -340,16 +341,16 @@ public record ElectionConfig(
         }
     }
 
-    ElectionSettings settings() {
+    ElectionSettings createSettings() {
         Times times = createTimes(heartbeat, timeout, lease, driftPpm);
-        return settings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
+        return createSettings(self, roster, safety, times, preemption, asksBeforeHandOff, data.isEmpty());
     }
 
     private static Times createTimes(Duration heartbeat, Duration timeout, Duration lease, long driftPpm) {
         return new Times(heartbeat.toNanos(), timeout.toNanos(), lease.toNanos(), driftPpm, MARGIN_NANOS);
     }
 
-    private static ElectionSettings settings(
+    private static ElectionSettings createSettings(
             NodeId self,
             Roster roster,
             Safety safety,

@@ -97,7 +97,7 @@ public final class ElectionControl {
 
     /** Sends a request to the election. Returns false if the node does not run. */
     public boolean request(ElectionRequest request) {
-        // checked here, because an exception on the loop would stop the node
+        // Check the value here, because an exception on the loop would stop the node.
         Objects.requireNonNull(request, "request");
         return !local.state.hasLeft() && local.driver().request(request);
     }

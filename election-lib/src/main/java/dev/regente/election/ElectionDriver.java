@@ -68,7 +68,7 @@ class ElectionDriver implements KernelSetup.Listener {
     private final Callbacks callbacks;
     private final LongFunction<Explanation> kernelState;
 
-    // set once, before other threads see this object
+    // This is set once, before other threads see this object.
     private NodeLoop loop;
     private KernelHost<ElectionMessage> host;
     private Objections objections;
@@ -209,8 +209,8 @@ class ElectionDriver implements KernelSetup.Listener {
                         "{} gives up its {} because onElected failed, and will not be a candidate for {}",
                         config.self(),
                         lead,
-                        Durations.text(pause));
-                ask(new ElectionAsk.StepDown(Durations.nanos(pause), "onElected failed"));
+                        Durations.format(pause));
+                ask(new ElectionAsk.StepDown(Durations.toClampedNanos(pause), "onElected failed"));
             }
         });
     }
@@ -304,7 +304,7 @@ class ElectionDriver implements KernelSetup.Listener {
         return Optional.empty();
     }
 
-    /** Whether this node has left the election because its votes cannot be written. */
+    /** Returns whether this node has left the election because its votes cannot be written. */
     boolean isHalted() {
         return false;
     }

@@ -69,7 +69,7 @@ public final class ElectionNode implements AutoCloseable {
         return new NamedElectionBuilder(node, name);
     }
 
-    /** Whether this node was started and has not stopped, by itself or by {@link #close}. */
+    /** Returns whether this node was started and has not stopped, by itself or by {@link #close}. */
     public boolean isRunning() {
         return node.isRunning();
     }

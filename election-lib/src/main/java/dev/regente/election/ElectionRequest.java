@@ -26,7 +26,7 @@ public sealed interface ElectionRequest {
         } else if (this instanceof Replace it) {
             return new ElectionAsk.Replace(it.force());
         } else if (this instanceof StepDown it) {
-            return new ElectionAsk.StepDown(Durations.nanos(it.duration()), it.reason());
+            return new ElectionAsk.StepDown(Durations.toClampedNanos(it.duration()), it.reason());
         } else if (this instanceof Eligible it) {
             return new ElectionAsk.Eligible(it.eligible(), it.reason());
         } else {
@@ -64,7 +64,7 @@ public sealed interface ElectionRequest {
         /** Refuses a negative duration. */
         public StepDown {
             if (duration.isNegative()) {
-                throw new IllegalArgumentException("a duration of " + Durations.text(duration) + " is negative");
+                throw new IllegalArgumentException("a duration of " + Durations.format(duration) + " is negative");
             }
             reason = Objects.requireNonNullElse(reason, "");
         }

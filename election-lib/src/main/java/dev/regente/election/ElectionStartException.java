@@ -28,7 +28,7 @@ public final class ElectionStartException extends Exception {
 
     ElectionStartException(Exception cause) {
         super(
-                // an interrupted thread makes file operations fail
+                // An interrupted thread makes file operations fail.
                 Thread.currentThread().isInterrupted()
                         ? "the thread that starts the node was interrupted; it may be started again"
                         : cause.getMessage(),
@@ -37,7 +37,7 @@ public final class ElectionStartException extends Exception {
     }
 
     /**
-     * Whether the same start may succeed later although nobody changes the configuration: the port or the data
+     * Returns whether the same start may succeed later although nobody changes the configuration: the port or the data
      * directory is in use, the address or the name of this machine is not available yet, or the disk is full or fails.
      * In that case a server should exit with a status that makes its supervisor restart it.
      */

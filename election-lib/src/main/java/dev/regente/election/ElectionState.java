@@ -42,7 +42,7 @@ final class ElectionState {
     /** Whether {@code close()} has returned. */
     private volatile boolean dropsCallbacks;
 
-    // on the loop
+    // Used on the event loop only.
     private @Nullable DatedExplanation lastExplanation;
     private @Nullable HandOffResult lastHandOff;
     /** The leadership whose {@code onElected} was queued, and whose {@code onRevoked} was not. */
@@ -60,7 +60,7 @@ final class ElectionState {
      */
     private long publishedToken = NO_TOKEN;
 
-    // on the callback thread
+    // Used on the callback thread only.
     /** The leadership whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
     private volatile @Nullable Lead deliveredLead;
 
@@ -88,12 +88,12 @@ final class ElectionState {
     // --- on any thread
 
     @Nullable
-    Lead validLead() {
+    Lead findValidLead() {
         OwnLeadership current = ownLead;
         return current != null && current.lead().isValid() ? current.lead() : null;
     }
 
-    /** Returns the known leader. The result names this node if and only if {@link #validLead} returns a leadership. */
+    /** Returns the known leader. The result names this node if and only if {@link #findValidLead} returns a leadership. */
     Leadership leadership() {
         OwnLeadership current = ownLead;
         if (current != null && current.lead().isValid()) {
@@ -105,7 +105,7 @@ final class ElectionState {
 
     /** Waits until a leader is known, the time is over, or the node has stopped. */
     Leadership awaitLeader(Duration atMost) throws InterruptedException {
-        long end = NanoClock.nanos() + Durations.nanos(atMost);
+        long end = NanoClock.nanos() + Durations.toClampedNanos(atMost);
         synchronized (changed) {
             Leadership now = leadership();
             long left = end - NanoClock.nanos();
@@ -161,12 +161,12 @@ final class ElectionState {
         dropsCallbacks = true;
     }
 
-    /** Whether an {@code onElected} has not begun, or an {@code onRevoked} has not returned. */
+    /** Returns whether an {@code onElected} has not begun, or an {@code onRevoked} has not returned. */
     boolean isApplicationBehind() {
         return deliveredLead != announcedLead;
     }
 
-    /** Why the node stopped by itself, or null. */
+    /** Returns why the node stopped by itself, or null. */
     @Nullable
     String stopReason() {
         return stopped;
@@ -174,12 +174,12 @@ final class ElectionState {
 
     // --- on the loop
 
-    /** Whether this node has announced a leadership that has not ended. */
+    /** Returns whether this node has announced a leadership that has not ended. */
     boolean leads() {
         return announcedLead != null;
     }
 
-    /** Whether this lead was announced and has not ended. */
+    /** Returns whether this lead was announced and has not ended. */
     boolean leads(Lead lead) {
         return announcedLead == lead;
     }
@@ -282,7 +282,7 @@ final class ElectionState {
         thread.add("onRevoked", createRevocationOnce(ended, reason));
         announcedLead = null;
         revokeAfterFailure = null;
-        // last, because the application's metrics may block
+        // This comes last, because the application's metrics may block.
         callbacks.metrics.revoked(reason, nanos - announcedNanos);
     }
 

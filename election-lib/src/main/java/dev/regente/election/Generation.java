@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 final class Generation implements NodeLoop.Owner {
     /** The callbacks from a generation to its node. Called on the event loop. */
     interface Owner {
-        /** Whether another generation follows if this one fails. */
+        /** Returns whether another generation follows if this one fails. */
         boolean canRestart();
 
         /** Called when an election has learned of a new leader. */
@@ -80,7 +80,7 @@ final class Generation implements NodeLoop.Owner {
     void open(@Nullable Generation previous, boolean keepsPort) throws StorageException, RegistrationException {
         port = keepsPort ? previous.loop.port() : 0;
         if (config.leaseStore() != null) {
-            // for a lease store, each generation is a new candidate with a new number
+            // For a lease store, each generation is a new candidate with a new number.
             storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
             CandidateRegistration candidate = join(config, storage.identity());
             store = new StoreThread("regente-" + candidate.id() + "-database", candidate);
@@ -142,7 +142,7 @@ final class Generation implements NodeLoop.Owner {
     /** Connects an election to its new driver, which then answers the application's queries. */
     void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
-        // an observer needs its checks, because it may get a vote later
+        // An observer needs its checks, because it may get a vote later.
         if (driver.config.roster().member(config.self()).role() != Roster.Role.WITNESS) {
             checks.addAll(sharedChecks);
             if (election.state.callbacks.check != null) {
@@ -169,7 +169,7 @@ final class Generation implements NodeLoop.Owner {
 
     /** Begins a graceful stop, which releases all leaderships. {@link Owner#ended} follows. */
     void stop() {
-        boolean leads = drivers.stream().anyMatch(driver -> driver.state.validLead() != null);
+        boolean leads = drivers.stream().anyMatch(driver -> driver.state.findValidLead() != null);
         loop.stop(() -> drivers.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
     }
 

@@ -35,7 +35,7 @@ public final class Lead {
      * machine is suspended.
      */
     private record Expiry(long nanos, long wallMillis) {
-        static Expiry at(long nanos) {
+        static Expiry fromMonotonicTime(long nanos) {
             return new Expiry(nanos, NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI);
         }
     }
@@ -44,7 +44,7 @@ public final class Lead {
         this.token = token;
         this.validity = null;
         this.leaseEndNanos = untilNanos;
-        end.set(Expiry.at(untilNanos));
+        end.set(Expiry.fromMonotonicTime(untilNanos));
     }
 
     private Lead(long token, BooleanSupplier lasts) {
@@ -79,13 +79,13 @@ public final class Lead {
         return token;
     }
 
-    /** Whether this leadership has a token: false only at {@link Safety#CLASSIC}. */
+    /** Returns whether this leadership has a token: false only at {@link Safety#CLASSIC}. */
     public boolean hasToken() {
         return token > 0;
     }
 
     /**
-     * Whether the leadership is valid at this moment. The result is only a hint at {@link Safety#TOKENS}, and a
+     * Returns whether the leadership is valid at this moment. The result is only a hint at {@link Safety#TOKENS}, and a
      * guarantee at {@link Safety#LEASED}.
      */
     public boolean isValid() {
@@ -136,7 +136,7 @@ public final class Lead {
     /** Sets a new expiry time. Returns false if the leadership is over for good. Called by one thread only. */
     boolean extend(long nanos) {
         Expiry known = end.get();
-        boolean isMoved = known != null && end.compareAndSet(known, Expiry.at(nanos));
+        boolean isMoved = known != null && end.compareAndSet(known, Expiry.fromMonotonicTime(nanos));
         if (isMoved && nanos - leaseEndNanos > 0) {
             leaseEndNanos = nanos;
         }

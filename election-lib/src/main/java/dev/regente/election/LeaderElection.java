@@ -12,15 +12,15 @@ import java.util.Optional;
  */
 public interface LeaderElection {
     /**
-     * Whether this node leads at this moment. The leadership may end before the next line runs: only its token protects
-     * a write.
+     * Returns whether this node leads at this moment. The leadership may end before the next line runs: only its token
+     * protects a write.
      */
     boolean isLeader();
 
-    /** The leadership of this node, or empty if it does not lead at this moment. */
+    /** Returns the leadership of this node, or empty if it does not lead at this moment. */
     Optional<Lead> lead();
 
-    /** The leader that this node knows now. */
+    /** Returns the leader that this node knows now. */
     Leadership leadership();
 
     /**

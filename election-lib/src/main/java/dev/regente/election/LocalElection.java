@@ -53,13 +53,13 @@ final class LocalElection {
         if (store != null) {
             long renewalNanos = store.renewalInterval(config.lease()).toNanos();
             LeaseKernel kernel = new LeaseKernel(
-                    config.settings(), store.settings().name(), renewalNanos, algorithm.nominatorFactory());
+                    config.createSettings(), store.settings().name(), renewalNanos, algorithm.nominatorFactory());
             return new ElectionDriver(parts, kernel, kernel::explainState, null);
         } else if (config.safety() == Safety.CLASSIC) {
             return new ElectionDriver(
-                    parts, algorithm.createClassicKernel(config.settings()), now -> explainClassic(), null);
+                    parts, algorithm.createClassicKernel(config.createSettings()), now -> explainClassic(), null);
         }
-        return new MajorityDriver(parts, new ElectionKernel(config.settings(), algorithm.nominatorFactory()));
+        return new MajorityDriver(parts, new ElectionKernel(config.createSettings(), algorithm.nominatorFactory()));
     }
 
     private Explanation explainClassic() {

@@ -107,7 +107,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     public Optional<String> describeTimingProblem() {
         return roster().votes(config.self())
-                ? loop().describeTimingProblem(config.settings(), roster())
+                ? loop().describeTimingProblem(config.createSettings(), roster())
                 : Optional.empty();
     }
 
@@ -152,7 +152,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     public void published(Notice notice, long nanos) {
         super.published(notice, nanos);
         if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
-            memberService.changeEnded(it.refused());
+            memberService.onChangeEnded(it.refused());
         } else if (notice instanceof ElectionNotice.MembersChanged it) {
             onMembersChanged(it);
         }
@@ -166,8 +166,8 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         configuration.members().forEach(each -> peers.put(each.id(), Address.parse(each.address())));
         boolean isMember = peers.remove(self) != null;
         Roster roster = configuration.roster(self);
-        List<String> overrides =
-                StoredMembers.overrides(config.withAddress(config.roster().member(self)), configuration.members());
+        List<String> overrides = StoredMembers.describeOverriddenSettings(
+                config.withAddress(config.roster().member(self)), configuration.members());
         if (!overrides.equals(warnings)) {
             warnings = overrides;
             overrides.forEach(line -> LOG.warn("{}: {}", self, line));
@@ -177,7 +177,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         attachments.forEach(attachment -> attachment.notifyMembersChanged(roster, change.isFirstDisk()));
     }
 
-    /** The members that this node knows, without their addresses. */
+    /** Returns the members that this node knows, without their addresses. */
     private Roster roster() {
         Configuration known = changed;
         return known == null ? config.roster() : known.roster(config.self());

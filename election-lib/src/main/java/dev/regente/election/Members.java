@@ -120,7 +120,7 @@ public final class Members {
                 .filter(record -> record.configuration() != null)
                 .findFirst()
                 .map(record -> new Stored(
-                        StoredMembers.asPeers(record.configuration().members()),
+                        StoredMembers.formatAsPeers(record.configuration().members()),
                         record.collectRemovedMembers().stream()
                                 .map(NodeId::number)
                                 .toList()));

@@ -27,8 +27,8 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * The priority of this node in this election; default: that of the node. With {@link ElectionBuilder#NEVER} the
-     * node only votes.
+     * Sets the priority of this node in this election; default: that of the node. With {@link ElectionBuilder#NEVER}
+     * the node only votes.
      */
     public NamedElectionBuilder priority(int rank) {
         priority = rank;
@@ -60,7 +60,7 @@ public final class NamedElectionBuilder {
         return this;
     }
 
-    /** Whether a node of higher rank replaces a leader of lower rank; default: the node's policy. */
+    /** Sets whether a node of higher rank replaces a leader of lower rank; default: the node's policy. */
     public NamedElectionBuilder preemption(Preemption policy) {
         preemption = Objects.requireNonNull(policy, "preemption");
         return this;

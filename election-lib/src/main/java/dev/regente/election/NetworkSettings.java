@@ -46,7 +46,7 @@ record NetworkSettings(ElectionConfig config) {
                 all,
                 formatProfile(service),
                 List.of(),
-                // the candidates of a lease store have a key too
+                // The candidates of a lease store have a key too.
                 config.insecure()
                         || config.leaseStore() != null
                         || (electionsOnly && config.security() instanceof Security.SharedKey),
@@ -55,8 +55,8 @@ record NetworkSettings(ElectionConfig config) {
     }
 
     /**
-     * The settings that must be equal on all nodes. A peer with other values is refused, with a message that names
-     * them.
+     * Returns the settings that must be equal on all nodes. A peer with other values is refused, with a message that
+     * names them.
      */
     Map<String, String> sharedSettings() {
         Map<String, String> facts = new TreeMap<>();
@@ -68,7 +68,7 @@ record NetworkSettings(ElectionConfig config) {
         facts.put("safety", ElectionEvent.toHyphenated(config.safety()));
         facts.put("algorithm", ElectionEvent.toHyphenated(config.algorithm()));
         if (config.safety() == Safety.LEASED) {
-            facts.put("lease", Durations.text(config.lease()));
+            facts.put("lease", Durations.format(config.lease()));
             facts.put("clock drift", config.driftPpm() + " ppm");
         }
         return facts;

@@ -137,7 +137,7 @@ abstract class Node implements Generation.Owner {
                 .orElse(known);
     }
 
-    /** Whether this node runs, or will again after its failure. */
+    /** Returns whether this node runs, or will again after its failure. */
     boolean isRunningOrRecovering() {
         return state == State.RUNNING || state == State.RECOVERING;
     }
@@ -261,7 +261,7 @@ abstract class Node implements Generation.Owner {
             LOG.warn(
                     "{} has failed repeatedly, and will restart in {}",
                     config().self(),
-                    Durations.text(Duration.ofNanos(pause)));
+                    Durations.format(Duration.ofNanos(pause)));
         }
         for (long left = pause; left > 0 && state == State.RECOVERING; left = startedNanos - NanoClock.nanos()) {
             try {

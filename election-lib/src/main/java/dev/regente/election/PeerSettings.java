@@ -96,7 +96,7 @@ final class PeerSettings {
         return new Roster(all);
     }
 
-    Map<NodeId, String> addresses() {
+    Map<NodeId, String> collectAddresses() {
         Map<NodeId, String> addresses = new LinkedHashMap<>();
         members.forEach((id, member) -> addresses.put(NodeId.of(id), member.address()));
         return addresses;

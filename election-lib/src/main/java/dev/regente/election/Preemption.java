@@ -25,7 +25,7 @@ public final class Preemption {
      * stable connection for {@code holdDown}.
      */
     public static Preemption afterStable(Duration holdDown) {
-        long nanos = Durations.nanos(holdDown);
+        long nanos = Durations.toClampedNanos(holdDown);
         return new Preemption(
                 dev.regente.election.protocol.PreemptionPolicy.afterStable(nanos),
                 "after-stable:" + nanos / 1_000_000 + "ms");

@@ -37,7 +37,7 @@ final class WarmUp {
     private final AtomicInteger leads = new AtomicInteger();
 
     WarmUp(Duration duration, BooleanSupplier isWanted) {
-        this.nanos = Durations.nanos(duration);
+        this.nanos = Durations.toClampedNanos(duration);
         this.isWanted = isWanted;
     }
 

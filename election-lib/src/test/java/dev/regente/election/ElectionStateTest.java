@@ -50,7 +50,7 @@ class ElectionStateTest {
     void leadThatWasSeenToBeOverIsNotExtended() {
         long far = NanoClock.nanos() + 600_000_000_000L;
         state.extend(7, far);
-        Lead lead = state.validLead();
+        Lead lead = state.findValidLead();
         state.extend(7, NanoClock.nanos());
         assertThat(state.extend(7, far)).as("nobody has seen the end").isTrue();
         state.extend(7, NanoClock.nanos());
@@ -77,7 +77,7 @@ class ElectionStateTest {
         told.extend(7, NanoClock.nanos() + 60_000_000L);
         assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 7", "QUORUM_LOST 7 false");
         assertThat(told.extend(7, far)).as("a late renewal").isFalse();
-        assertThat(told.validLead()).isNull();
+        assertThat(told.findValidLead()).isNull();
         told.onNotice(new ElectionNotice.Revoked(7, ElectionNotice.Reason.SUPERSEDED), 2);
 
         // an early end has the reason that the kernel publishes after it
@@ -103,7 +103,7 @@ class ElectionStateTest {
     void leadThatBeginsAfterCloseIsNeverValid() {
         state.leave("closed");
         state.extend(7, NanoClock.nanos() + 600_000_000_000L);
-        assertThat(state.validLead()).isNull();
+        assertThat(state.findValidLead()).isNull();
     }
 
     @Test
@@ -154,7 +154,7 @@ class ElectionStateTest {
                 case 5 -> state.onNotice(new ElectionNotice.LeaderChanged(TARGET, term, false, "heard"), i);
                 default -> state.onNotice(new ElectionNotice.LeaderChanged(null, 0, false, "silent"), i);
             }
-            Lead lead = state.validLead();
+            Lead lead = state.findValidLead();
             Leadership known = state.leadership();
             assertThat(known.self()).isEqualTo(lead != null);
             assertThat(known.leader().filter(self::equals).isPresent()).isEqualTo(lead != null);

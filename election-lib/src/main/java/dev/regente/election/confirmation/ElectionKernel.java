@@ -272,7 +272,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     public void started(Restored restored, long identity, Host<ElectionMessage> host) {
         TermRecord last = restored.last(TermRecord.STORE)
                 .map(TermRecord::fromValue)
-                .orElseGet(() -> TermRecord.empty(node.self(), identity));
+                .orElseGet(() -> TermRecord.createEmpty(node.self(), identity));
         if (restored.copy() != last.disk().copy() && node.enforces(Rule.MUTE_WHEN_RETURNED)) {
             last = last.with(last.disk().returned(restored.copy()));
         }

@@ -124,7 +124,8 @@ final class PeerProcesses {
 
     private void refuse(NodeId peer, int boot, int newestBoot) {
         int returnedBoot = voter.record().disk().peers().findRestoredBoot(peer);
-        node.send(peer, ReplaceRefused.superseded(boot, Math.max(newestBoot, addRestartReserve(returnedBoot))));
+        node.send(
+                peer, ReplaceRefused.forSupersededProcess(boot, Math.max(newestBoot, addRestartReserve(returnedBoot))));
     }
 
     /**

@@ -99,7 +99,7 @@ public record TermRecord(
     }
 
     /** Returns the record of a node that never voted. */
-    static TermRecord empty(NodeId self, long identity) {
+    static TermRecord createEmpty(NodeId self, long identity) {
         return new TermRecord(
                 0,
                 null,

@@ -58,7 +58,7 @@ final class Voter {
     Voter(LocalNode node, Outbox outbox) {
         this.node = node;
         this.outbox = outbox;
-        this.record = TermRecord.empty(node.self(), 0);
+        this.record = TermRecord.createEmpty(node.self(), 0);
     }
 
     /** The record in memory, which may not be on disk yet. */

@@ -29,7 +29,7 @@ public final class CheckThreads {
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 work -> Waits.daemon(name, work));
-        // discards checks after the end of the node
+        // Discards checks after the end of the node.
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
@@ -42,7 +42,7 @@ public final class CheckThreads {
         return call -> {
             synchronized (this) {
                 running += calls.getAndIncrement() == 0 ? 1 : 0;
-                // a fixed core size would start a new thread for each call, even while others are idle
+                // A fixed core size would start a new thread for each call, even while others are idle.
                 threads.setCorePoolSize(Math.min(MAX_THREADS, running));
             }
             threads.execute(() -> {

@@ -70,7 +70,7 @@ public final class EligibilityWatch {
         this.timeout = timers.timer(this::onTimeout);
     }
 
-    /** The last answer of the check. */
+    /** Returns the last answer of the check. */
     Objection answer() {
         return answer;
     }
@@ -102,8 +102,8 @@ public final class EligibilityWatch {
             threads.execute(() -> {
                 hasCallStarted = true;
                 Objection found = call();
-                // without an answer, the check would never be called again
-                SupervisedThread.insist(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
+                // Without an answer, the check would never be called again.
+                SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
             });
         }
     }
@@ -139,7 +139,7 @@ public final class EligibilityWatch {
     }
 
     private void onTimeout() {
-        String time = Durations.text(check.atMost());
+        String time = Durations.format(check.atMost());
         publish(new Objection(
                 hasCallStarted
                         ? "its eligibility check has not answered within " + time
@@ -164,7 +164,7 @@ public final class EligibilityWatch {
             } else if (found.endsLead()) {
                 LOG.warn("{} must not lead: {}", name, found.reason());
             } else {
-                // an application that is not ready to lead is normal during a start or a shutdown
+                // An application that is not ready to lead is normal during a start or a shutdown.
                 LOG.info("{} {}: {}", name, hasAnswered ? "is not eligible" : "may not lead yet", found.reason());
             }
         }

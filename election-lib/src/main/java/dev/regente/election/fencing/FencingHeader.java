@@ -53,7 +53,7 @@ public final class FencingHeader {
             try {
                 return Long.parseLong(digits);
             } catch (NumberFormatException e) {
-                // a number of nineteen digits may still be too large
+                // A number of nineteen digits may still be too large.
                 throw createInvalidTokenError();
             }
         }

@@ -44,7 +44,7 @@ public final class FileGuard implements FencingGuard {
     }
 
     private FileGuard(Path named) throws IOException {
-        // two names of one file must lead to the same guard
+        // Two names of one file must lead to the same guard.
         this.file = Files.exists(named) ? named.toRealPath() : named;
         this.lockFile = named.resolveSibling(named.getFileName() + ".lock");
         this.jvm = JvmLock.of(file);

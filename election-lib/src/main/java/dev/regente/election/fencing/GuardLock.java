@@ -74,7 +74,7 @@ final class GuardLock {
             if (token < seen.highest()) {
                 throw new StaleTokenException(file.toString(), token, seen.highest());
             }
-            // if the copies differ, a write was interrupted: repeat it before anything depends on it
+            // If the copies differ, a write was interrupted: repeat it before anything depends on it.
             if (token > seen.highest() || !seen.agree()) {
                 TokenFile.write(tokenFile, token);
             }

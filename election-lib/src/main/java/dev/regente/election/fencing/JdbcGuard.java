@@ -298,7 +298,7 @@ public final class JdbcGuard {
                 Transaction.call(database, claim, connection -> true);
                 return;
             } catch (SQLException e) {
-                // Galera, and PostgreSQL above read committed, abort one of two writers instead of letting it wait
+                // Galera, and PostgreSQL above read committed, abort one of two writers instead of letting it wait.
                 if (attempt == MAX_SEAL_ATTEMPTS || !CONFLICTS.contains(String.valueOf(e.getSQLState()))) {
                     throw e;
                 }

@@ -45,7 +45,7 @@ public final class MemoryGuard implements FencingGuard {
         raiseHighest(token);
         lock.readLock().lock();
         try {
-            // from here on no larger token is admitted
+            // From here on no larger token is admitted.
             throwIfStale(token);
             return work.run();
         } finally {

@@ -53,7 +53,7 @@ final class TokenFile {
         copy.putInt(CHECKED_BYTES, FileBytes.checksum(copy.slice(0, CHECKED_BYTES)));
         for (int position : new int[] {0, SECOND_COPY}) {
             FileBytes.write(file, position, copy.duplicate());
-            // not FileDescriptor.sync, which on macOS leaves the bytes in the drive's cache
+            // Avoid FileDescriptor.sync, which on macOS leaves the bytes in the drive's cache.
             file.force(true);
         }
     }

@@ -129,7 +129,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
                         return row.next() && "ON".equals(row.getString(2));
                     }
                 });
-        // MariaDB's driver sets its time limit in the same way, and only the inner SET STATEMENT counts
+        // MariaDB's driver sets its time limit in the same way, and only the inner SET STATEMENT counts.
         String limit = waitSeconds > 0 ? ", max_statement_time = " + waitSeconds : "";
         return isOn ? "SET STATEMENT innodb_snapshot_isolation = OFF" + limit + " FOR " : "";
     }

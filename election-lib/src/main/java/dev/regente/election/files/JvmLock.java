@@ -116,7 +116,7 @@ public final class JvmLock {
         }
     }
 
-    /** Whether this thread took the lock. */
+    /** Returns whether this thread took the lock. */
     public boolean isHeldByCurrentThread() {
         synchronized (name) {
             State now = readState();

@@ -71,7 +71,7 @@ public final class IdleLimit {
                 LOG.warn(
                         "cannot restore the wait_timeout of a pooled connection, so the database may close it "
                                 + "early: {}",
-                        Sql.firstLine(e));
+                        Sql.extractFirstLine(e));
             }
         };
     }

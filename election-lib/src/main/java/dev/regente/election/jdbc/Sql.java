@@ -144,7 +144,7 @@ public final class Sql {
     }
 
     /** Returns the first line of the error message. Drivers add the statement or a position in further lines. */
-    static String firstLine(SQLException e) {
+    static String extractFirstLine(SQLException e) {
         return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
     }
 }

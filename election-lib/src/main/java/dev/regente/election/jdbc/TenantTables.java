@@ -126,7 +126,9 @@ public final class TenantTables {
                 return; // Another process has created the table first.
             }
             throw createFailure(
-                    Sql.firstLine(missing) + " (creating the table failed too: " + Sql.firstLine(e) + ")" + hint, e);
+                    Sql.extractFirstLine(missing) + " (creating the table failed too: " + Sql.extractFirstLine(e) + ")"
+                            + hint,
+                    e);
         }
         if (hint.isEmpty()) {
             LOG.info("Regente has created the table {}", table);

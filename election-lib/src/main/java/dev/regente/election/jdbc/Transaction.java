@@ -159,7 +159,7 @@ public final class Transaction {
                         + "let the"
                         + " error pass, or use a savepoint. Or the work committed, rolled back or ran DDL: then what it"
                         + " committed stays"
-                        + (cause == null ? "" : " (" + Sql.firstLine(cause) + ")"),
+                        + (cause == null ? "" : " (" + Sql.extractFirstLine(cause) + ")"),
                 ENDED,
                 cause);
     }

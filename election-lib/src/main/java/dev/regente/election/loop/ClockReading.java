@@ -25,7 +25,7 @@ public record ClockReading(long beforeNanos, long wallNanos, long uptimeNanos, l
      *
      * @param uptime a file in the format of {@code /proc/uptime}; null if there is none
      */
-    static ClockReading now(Path uptime) {
+    static ClockReading readNow(Path uptime) {
         long before = NanoClock.nanos();
         long wall = NanoClock.wallMillis() * 1_000_000L;
         long up = uptime == null ? NO_UPTIME : readUptimeNanos(uptime);

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 public final class ClockWatch {
     private static final long MILLI = 1_000_000L;
     /**
-     * Shorter stops are ignored. More than the resolution of the clocks, and within the safety margin of any sensible
-     * lease.
+     * The shortest stop that is reported. It is more than the resolution of the clocks, and within the safety margin of
+     * any sensible lease.
      */
     private static final long TOLERANCE_NANOS = 20 * MILLI;
 
@@ -34,7 +34,7 @@ public final class ClockWatch {
         if (last != null && !CORRECTS_WALL_ALONE && !needsReading()) {
             return 0;
         }
-        last = ClockReading.now(uptime);
+        last = ClockReading.readNow(uptime);
         return detector.measureStoppedNanos(last);
     }
 

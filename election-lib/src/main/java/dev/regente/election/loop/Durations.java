@@ -10,12 +10,12 @@ public final class Durations {
     private Durations() {}
 
     /** Converts a duration to nanoseconds, clamped to the range from 0 to a hundred years. */
-    public static long nanos(Duration duration) {
+    public static long toClampedNanos(Duration duration) {
         return duration.isNegative() ? 0 : (duration.compareTo(HUNDRED_YEARS) > 0 ? HUNDRED_YEARS : duration).toNanos();
     }
 
     /** Formats a duration, such as "500 ms", without rounding, so that different durations have different texts. */
-    public static String text(Duration duration) {
+    public static String format(Duration duration) {
         if (duration.abs().compareTo(HUNDRED_YEARS) > 0) {
             return duration.toHours() + " h";
         }
@@ -31,7 +31,7 @@ public final class Durations {
     public static void check(Duration duration, String name) {
         if (duration.isNegative() || duration.isZero() || duration.compareTo(LONGEST_SETTING) > 0) {
             throw new IllegalArgumentException(
-                    "the " + name + " must be greater than 0 and at most an hour, not " + text(duration));
+                    "the " + name + " must be greater than 0 and at most an hour, not " + format(duration));
         }
     }
 }

@@ -21,7 +21,7 @@ public final class EventLoop implements Timers {
     /** Handles the events of a channel; attached to its selection key. */
     public interface Selected {
         /** Called when the channel is ready for I/O. Called on the loop. */
-        void ready(SelectionKey key);
+        void onReady(SelectionKey key);
     }
 
     /** The owner of a loop. Called on the loop's thread. */
@@ -32,13 +32,13 @@ public final class EventLoop implements Timers {
          * inconsistent state. The loop handles no more events. Memory may be exhausted, so if this method throws, it is
          * called again until it returns.
          */
-        void failed(Throwable e);
+        void onFailure(Throwable e);
 
         /**
          * Called when the loop has ended and its sockets are closed. If this method throws, it is called again until it
          * returns.
          */
-        default void ended() {}
+        default void onEnded() {}
     }
 
     private final Selector selector;
@@ -80,7 +80,7 @@ public final class EventLoop implements Timers {
      * Fails the loop, because another thread without which it cannot work has failed. Thread-safe, and allocates
      * nothing.
      */
-    public void report(Throwable failure) {
+    public void reportFailure(Throwable failure) {
         reported = failure;
         selector.wakeup();
     }
@@ -90,7 +90,7 @@ public final class EventLoop implements Timers {
         return thread.awaitEnd(millis);
     }
 
-    /** Whether the caller runs on the loop. */
+    /** Returns whether the caller runs on the loop. */
     public boolean inLoop() {
         return thread.isCurrent();
     }
@@ -104,7 +104,7 @@ public final class EventLoop implements Timers {
     }
 
     /** Runs a task at the end of the present event. Call it on the loop only. */
-    public void afterEvent(Runnable task) {
+    public void runAfterEvent(Runnable task) {
         afterEvent.add(task);
     }
 
@@ -139,10 +139,10 @@ public final class EventLoop implements Timers {
     private boolean runIteration() throws Throwable {
         if (stopped) {
             close();
-            owner.ended();
+            owner.onEnded();
             return false;
         }
-        // in an interrupted thread, the selector would never block
+        // Clear the interrupt flag, because the selector would never block in an interrupted thread.
         Thread.interrupted();
         // Read the time before polling, because a select that was interrupted by a pause of the process returns without
         // checking the sockets.
@@ -162,7 +162,7 @@ public final class EventLoop implements Timers {
 
     private void fail(Throwable e) {
         stopped = true;
-        owner.failed(e);
+        owner.onFailure(e);
     }
 
     /** Closes the selector and all its channels. Call it on the loop, or if the loop was never started. */
@@ -179,16 +179,16 @@ public final class EventLoop implements Timers {
         LoopTimer first = timers.findFirstDue();
         long left = first == null ? Long.MAX_VALUE : first.dueNanos() - NanoClock.nanos();
         if (left <= 0 || !tasks.isEmpty()) {
-            selector.selectNow(this::ready);
+            selector.selectNow(this::onReady);
         } else {
-            // 0 means no time-out
-            selector.select(this::ready, first == null ? 0 : (left + MILLI - 1) / MILLI);
+            // A timeout of 0 makes the selector wait indefinitely.
+            selector.select(this::onReady, first == null ? 0 : (left + MILLI - 1) / MILLI);
         }
         wakeupPending.set(false);
     }
 
-    private void ready(SelectionKey key) {
-        runEvent(() -> ((Selected) key.attachment()).ready(key));
+    private void onReady(SelectionKey key) {
+        runEvent(() -> ((Selected) key.attachment()).onReady(key));
     }
 
     private void runTasks() {
@@ -206,7 +206,8 @@ public final class EventLoop implements Timers {
     }
 
     private void runEvent(Runnable work) {
-        // an interrupt from the previous event would close the sockets that this one reads
+        // Clear the interrupt flag, because an interrupt from the previous event would close the sockets that this one
+        // reads.
         Thread.interrupted();
         refreshTime();
         work.run();

@@ -41,7 +41,7 @@ public final class LogQueue {
     private final int capacity;
     private final LongConsumer reportDropped;
 
-    // guarded by the monitor, which is never held while a line is written
+    // The following fields are guarded by the monitor, which is never held while a line is written.
     /** The queued lines. The first is the one that is being written. */
     private final ArrayDeque<Line> lines = new ArrayDeque<>();
 
@@ -106,7 +106,7 @@ public final class LogQueue {
      */
     private static boolean tryRun(long noMemoryNanos, Runnable task) {
         try {
-            SupervisedThread.insist(noMemoryNanos, task);
+            SupervisedThread.retryOnOutOfMemory(noMemoryNanos, task);
             return true;
         } catch (Throwable e) {
             return false;

@@ -37,7 +37,7 @@ public final class LoopTimer {
         started = false;
     }
 
-    /** Whether the timer was started and has neither fired nor been stopped since. */
+    /** Returns whether the timer was started and has neither fired nor been stopped since. */
     public boolean isStarted() {
         return started;
     }

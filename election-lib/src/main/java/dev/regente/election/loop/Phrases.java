@@ -15,12 +15,12 @@ public final class Phrases {
     }
 
     /** Formats several nodes for a message, as in "node 2", "nodes 2 and 3" or "nodes 2, 3 and 4". */
-    public static String nodes(Collection<NodeId> ids) {
-        return ids.isEmpty() ? "no node" : (ids.size() == 1 ? "node " : "nodes ") + numbers(ids, "and");
+    public static String formatNodes(Collection<NodeId> ids) {
+        return ids.isEmpty() ? "no node" : (ids.size() == 1 ? "node " : "nodes ") + formatNumbers(ids, "and");
     }
 
     /** Formats node numbers as a list, as in "2, 3 or 4" for the conjunction "or". There must be at least one node. */
-    public static String numbers(Collection<NodeId> ids, String conjunction) {
+    public static String formatNumbers(Collection<NodeId> ids, String conjunction) {
         List<String> all = ids.stream().map(id -> Integer.toString(id.number())).toList();
         String last = all.get(all.size() - 1);
         return all.size() == 1

@@ -39,7 +39,7 @@ public final class SupervisedThread {
     /**
      * Creates a thread that is not started yet.
      *
-     * @param onFailure gets what a step has thrown, on this thread, before the next step
+     * @param onFailure receives the exception of a failed step, on this thread and before the next step
      */
     public SupervisedThread(String name, Step step, Consumer<Throwable> onFailure) {
         this.step = step;
@@ -53,12 +53,12 @@ public final class SupervisedThread {
         thread.start();
     }
 
-    /** Whether the caller runs on this thread. */
+    /** Returns whether the caller runs on this thread. */
     public boolean isCurrent() {
         return Thread.currentThread() == thread;
     }
 
-    /** Whether the caller runs on any thread of this class. */
+    /** Returns whether the caller runs on any thread of this class. */
     static boolean isAnyCurrent() {
         return Thread.currentThread() instanceof MarkerThread;
     }
@@ -107,7 +107,7 @@ public final class SupervisedThread {
         try {
             LOG.error("the thread {} cannot handle a failure, and tries again", thread.getName(), e);
         } catch (Throwable again) {
-            // there is no other place to report it
+            // There is no other place to report it.
         }
     }
 
@@ -117,7 +117,7 @@ public final class SupervisedThread {
      *
      * @param longestNanos how long to retry; after this time the error is rethrown
      */
-    public static void insist(long longestNanos, Runnable task) {
+    public static void retryOnOutOfMemory(long longestNanos, Runnable task) {
         long start = NanoClock.nanos();
         for (int failures = 0; ; failures++) {
             try {
@@ -142,14 +142,14 @@ public final class SupervisedThread {
         } catch (OutOfMemoryError e) {
             throw e;
         } catch (Throwable e) {
-            // there is no other place to report it
+            // There is no other place to report it.
         }
     }
 
     /** Waits a moment, except after a first failure, which is handled at once. */
     private static void pause(int earlierFailures) {
         if (earlierFailures > 0) {
-            // an interrupted thread would not wait
+            // Clear the interrupt flag, because an interrupted thread would not wait.
             Thread.interrupted();
             LockSupport.parkNanos(PAUSE_NANOS);
         }

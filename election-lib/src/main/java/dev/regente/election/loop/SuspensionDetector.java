@@ -39,7 +39,7 @@ public final class SuspensionDetector {
         if (previous == null) {
             return 0;
         }
-        // an upper bound of the monotonic time between the readings of the other clocks
+        // This is an upper bound of the monotonic time between the readings of the other clocks.
         long elapsed = now.afterNanos() - previous.beforeNanos();
         long wallGap = now.wallNanos() - previous.wallNanos() - elapsed;
         long corrected = correctsWallAlone ? elapsed / 2 : 0;
@@ -53,7 +53,9 @@ public final class SuspensionDetector {
         return gap;
     }
 
-    /** Whether the last reading of the uptime proves a suspension; otherwise the wall clock may have been set. */
+    /**
+     * Returns whether the last reading of the uptime proves a suspension; otherwise the wall clock may have been set.
+     */
     public boolean wasSuspended() {
         return suspended;
     }

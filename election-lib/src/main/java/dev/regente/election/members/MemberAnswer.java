@@ -27,14 +27,14 @@ public sealed interface MemberAnswer {
     record Outside(Map<NodeId, String> addresses) implements MemberAnswer {}
 
     /**
-     * The members that the node knows.
+     * The list of members that the answering node knows.
      *
      * @param behind the voters that must still store this list before the next change; empty unless the answer comes
      *     from the leader
      */
     record Listing(List<Line> members, List<NodeId> behind) implements MemberAnswer {
-        /** The leader that the node knows. */
-        Optional<NodeId> leader() {
+        /** Returns the leader that the node knows. */
+        Optional<NodeId> findLeader() {
             return members.stream()
                     .filter(each -> each.state().startsWith(Line.LEADS))
                     .map(Line::id)

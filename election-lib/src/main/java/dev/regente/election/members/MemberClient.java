@@ -25,18 +25,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The admin client for membership: finds the leader of a cluster, and asks it to list or change the members. Each call
  * blocks, and may take seconds. Not thread-safe.
+ *
+ * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 public final class MemberClient {
     private static final long PAUSE_NANOS = 100_000_000;
 
-    /** Sends one question to one node. */
+    /** Sends one admin request to one node. */
     @FunctionalInterface
     public interface Transport {
         /**
-         * Returns the answer.
+         * Sends the request and returns the node's answer.
          *
-         * @throws MeshException if there is none
-         */
+         * @throws MeshException if no answer arrives */
         String ask(NodeId node, String address, String question) throws MeshException, InterruptedException;
     }
 
@@ -46,7 +47,11 @@ public final class MemberClient {
     /** The node that answered last as the leader; it is asked first. */
     private @Nullable NodeId lastLeader;
 
-    /** @param addresses the nodes to ask first; they name the others */
+    /**
+     * Creates a client.
+     *
+     * @param addresses the nodes to ask first; their answers reveal the other members
+     */
     public MemberClient(Map<NodeId, String> addresses, Transport transport) {
         this.given = Map.copyOf(addresses);
         this.addresses = new LinkedHashMap<>(addresses);
@@ -54,8 +59,8 @@ public final class MemberClient {
     }
 
     /**
-     * Returns the {@link Listing} of the leader. If no leader answers, that of a node that knows one, else that of the
-     * first member that answers, else {@link Refused}.
+     * Returns the leader's {@link Listing}. If no leader answers, returns the listing of a node that knows a leader, or
+     * else that of the first member that answers. Returns {@link Refused} if no member answers.
      */
     public MemberAnswer list() throws InterruptedException {
         StringBuilder problems = new StringBuilder();
@@ -66,7 +71,7 @@ public final class MemberClient {
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
             if (asked.contains(describeNode(node)) && given.containsKey(node)) {
-                // the address that the members have stored may be older than the given one
+                // The address that the members have stored may be older than the given one.
                 addresses.put(node, given.get(node));
             }
             String place = describeNode(node);
@@ -75,20 +80,20 @@ public final class MemberClient {
             }
             MemberAnswer answer = ask(node, new MemberRequest.Show());
             if (answer instanceof Listing listing) {
-                Optional<NodeId> leader = listing.leader();
+                Optional<NodeId> leader = listing.findLeader();
                 if (leader.equals(Optional.of(node))) {
                     lastLeader = node;
                     listing.members().forEach(each -> addresses.putIfAbsent(each.id(), each.address()));
                     return listing;
                 }
-                best = best == null || (leader.isPresent() && best.leader().isEmpty()) ? listing : best;
+                best = best == null || (leader.isPresent() && best.findLeader().isEmpty()) ? listing : best;
                 queueMembers(listing, nodes);
             } else if (answer instanceof Outside outside) {
                 outside.addresses().forEach(addresses::putIfAbsent);
                 nodes.addAll(outside.addresses().keySet());
                 problems.append("; " + place + ": it is not a member");
             } else {
-                problems.append("; " + place + ": " + reason(answer));
+                problems.append("; " + place + ": " + extractReason(answer));
             }
         }
         lastLeader = null;
@@ -105,7 +110,7 @@ public final class MemberClient {
      */
     private void queueMembers(Listing listing, Deque<NodeId> nodes) {
         for (Line each : listing.members()) {
-            if (listing.leader().equals(Optional.of(each.id()))) {
+            if (listing.findLeader().equals(Optional.of(each.id()))) {
                 addresses.put(each.id(), each.address());
                 nodes.addFirst(each.id());
             } else {
@@ -118,7 +123,7 @@ public final class MemberClient {
     /**
      * Asks the leader for a change until it is {@link Done} or {@link Refused}.
      *
-     * @param progress is told what the change is waiting for, whenever that changes
+     * @param progress receives a description of what the change is waiting for, each time the description changes
      */
     public MemberAnswer change(MemberRequest.Change request, Consumer<String> progress) throws InterruptedException {
         String lastReported = "";
@@ -128,13 +133,13 @@ public final class MemberClient {
             if (found instanceof Refused) {
                 return found;
             }
-            if (request instanceof MemberRequest.Add add && !add.force() && cannotJoin(add)) {
+            if (request instanceof MemberRequest.Add add && !add.force() && probeWhetherNodeCannotJoin(add)) {
                 return new Refused(
                         add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
                                 + " stop it, move its data directory away, and start it with --peers listing the members, and"
                                 + " itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
-            MemberAnswer answer = lastLeader == null ? withoutLeader(found) : askLeader(lastLeader, request);
+            MemberAnswer answer = lastLeader == null ? explainMissingLeader(found) : askLeader(lastLeader, request);
             if (answer instanceof Done || answer instanceof Refused) {
                 return answer;
             }
@@ -148,11 +153,12 @@ public final class MemberClient {
     }
 
     /**
-     * Returns whether the new node could never vote: its disk is stale, or it is the only voter of its own cluster,
-     * which makes it stale when it meets this cluster (rule R15). The leader cannot see that, and would count on its
-     * vote. Returns false if the node does not answer, because it may start later or be behind a firewall.
+     * Returns whether the new node could never vote: its data directory is outdated, or it is the only voter of its own
+     * cluster, which makes its directory outdated when it meets this cluster (rule R15). The leader cannot see that,
+     * and would count on its vote. Returns false if the node does not answer, because it may start later or be behind a
+     * firewall.
      */
-    private boolean cannotJoin(MemberRequest.Add add) throws InterruptedException {
+    private boolean probeWhetherNodeCannotJoin(MemberRequest.Add add) throws InterruptedException {
         if (lastLeader == null || lastLeader.equals(add.id())) {
             return false;
         }
@@ -172,8 +178,8 @@ public final class MemberClient {
         }
     }
 
-    private Wait withoutLeader(@Nullable MemberAnswer found) {
-        Optional<NodeId> leader = found instanceof Listing listing ? listing.leader() : Optional.empty();
+    private Wait explainMissingLeader(@Nullable MemberAnswer found) {
+        Optional<NodeId> leader = found instanceof Listing listing ? listing.findLeader() : Optional.empty();
         return leader.map(id -> new Wait("the leader, " + id + " at " + addresses.get(id) + ", does not answer"))
                 .orElse(Wait.NO_LEADER);
     }
@@ -202,7 +208,7 @@ public final class MemberClient {
         }
     }
 
-    private static String reason(MemberAnswer answer) {
+    private static String extractReason(MemberAnswer answer) {
         if (answer instanceof Wait wait) {
             return wait.reason();
         }

@@ -32,12 +32,12 @@ final class MemberCodec {
 
     static String encode(MemberRequest request) {
         if (request instanceof Add add) {
-            String role = add.role() == Roster.Role.VOTER && !add.force() ? "" : " " + word(add.role());
-            return "add " + at(add.id(), add.address()) + role + (add.force() ? " " + FORCE : "");
+            String role = add.role() == Roster.Role.VOTER && !add.force() ? "" : " " + formatRole(add.role());
+            return "add " + formatNodeAddress(add.id(), add.address()) + role + (add.force() ? " " + FORCE : "");
         } else if (request instanceof Remove remove) {
             return "remove " + remove.id().number() + (remove.force() ? " " + FORCE : "");
         } else if (request instanceof Move move) {
-            return "move " + at(move.id(), move.address());
+            return "move " + formatNodeAddress(move.id(), move.address());
         }
         return "members";
     }
@@ -49,9 +49,13 @@ final class MemberCodec {
         return switch (words[0]) {
             case "members" -> new Show();
             case "add" ->
-                new Add(node(target), address(target), words.length > 2 ? role(words[2]) : Roster.Role.VOTER, force);
-            case "remove" -> new Remove(node(target), force);
-            case "move" -> new Move(node(target), address(target));
+                new Add(
+                        parseNode(target),
+                        parseAddress(target),
+                        words.length > 2 ? parseRole(words[2]) : Roster.Role.VOTER,
+                        force);
+            case "remove" -> new Remove(parseNode(target), force);
+            case "move" -> new Move(parseNode(target), parseAddress(target));
             default -> throw new IllegalArgumentException("this version does not know the request " + words[0]);
         };
     }
@@ -65,12 +69,13 @@ final class MemberCodec {
             return "ask " + redirect.leader().number() + " " + redirect.address();
         } else if (answer instanceof Outside outside) {
             return outside.addresses().entrySet().stream()
-                    .map(each -> at(each.getKey(), each.getValue()))
+                    .map(each -> formatNodeAddress(each.getKey(), each.getValue()))
                     .collect(Collectors.joining(",", "outside ", ""));
         } else if (answer instanceof Listing listing) {
             List<String> lines = new ArrayList<>(List.of("members"));
             for (Line each : listing.members()) {
-                lines.add(each.id().number() + " " + word(each.role()) + " " + each.address() + " " + each.state());
+                lines.add(
+                        each.id().number() + " " + formatRole(each.role()) + " " + each.address() + " " + each.state());
             }
             listing.behind().forEach(each -> lines.add("behind " + each.number()));
             return String.join("\n", lines);
@@ -85,41 +90,41 @@ final class MemberCodec {
             case "done" -> new Done();
             case "wait" -> new Wait(rest);
             case "refused" -> new Refused(rest);
-            case "ask" -> new Redirect(node(rest.split(" ", 2)[0]), rest.substring(rest.indexOf(' ') + 1));
-            case "outside" -> outside(rest);
-            case "members" -> listing(rest);
+            case "ask" -> new Redirect(parseNode(rest.split(" ", 2)[0]), rest.substring(rest.indexOf(' ') + 1));
+            case "outside" -> parseOutside(rest);
+            case "members" -> parseListing(rest);
             default -> throw new IllegalArgumentException("this version does not know the answer " + kindAndRest[0]);
         };
     }
 
-    private static Outside outside(String list) {
+    private static Outside parseOutside(String list) {
         Map<NodeId, String> addresses = new LinkedHashMap<>();
         for (String each : list.split(",", -1)) {
-            addresses.put(node(each), address(each));
+            addresses.put(parseNode(each), parseAddress(each));
         }
         return new Outside(addresses);
     }
 
-    private static Listing listing(String lines) {
+    private static Listing parseListing(String lines) {
         List<Line> members = new ArrayList<>();
         List<NodeId> behind = new ArrayList<>();
         for (String line : lines.split("\n", -1)) {
             String[] words = line.split(" ", 4);
             if (words.length == 2 && words[0].equals("behind")) {
-                behind.add(node(words[1]));
+                behind.add(parseNode(words[1]));
             } else if (words.length == 4) {
-                members.add(new Line(node(words[0]), role(words[1]), words[2], words[3]));
+                members.add(new Line(parseNode(words[0]), parseRole(words[1]), words[2], words[3]));
             }
         }
         return new Listing(members, behind);
     }
 
-    private static String at(NodeId id, String address) {
+    private static String formatNodeAddress(NodeId id, String address) {
         return id.number() + "=" + address;
     }
 
     /** Reads the number of {@code 4} or {@code 4=HOST:PORT}. */
-    private static NodeId node(String word) {
+    private static NodeId parseNode(String word) {
         String number = word.split("=", 2)[0];
         if (!number.matches("[1-9][0-9]{0,8}")) {
             throw new IllegalArgumentException("'" + word + "' is not a node number");
@@ -127,7 +132,7 @@ final class MemberCodec {
         return NodeId.of(Integer.parseInt(number));
     }
 
-    private static String address(String word) {
+    private static String parseAddress(String word) {
         int equals = word.indexOf('=');
         if (equals < 0) {
             throw new IllegalArgumentException("'" + word + "' has no address: give 4=HOST:PORT");
@@ -135,11 +140,11 @@ final class MemberCodec {
         return word.substring(equals + 1);
     }
 
-    static String word(Roster.Role role) {
+    static String formatRole(Roster.Role role) {
         return role.name().toLowerCase(Locale.ROOT);
     }
 
-    private static Roster.Role role(String word) {
+    private static Roster.Role parseRole(String word) {
         for (Roster.Role role : Roster.Role.values()) {
             if (role.name().equalsIgnoreCase(word)) {
                 return role;

@@ -13,14 +13,15 @@ public sealed interface MemberRequest {
 
     /** A change that concerns one node. */
     sealed interface Change extends MemberRequest {
-        /** The node that is added, removed or moved. */
+        /** Returns the node that is added, removed or moved. */
         NodeId id();
     }
 
     /**
      * Adds a node, or gives an observer a vote.
      *
-     * @param force also if the cluster would have no majority, or knows another disk under this number
+     * @param force whether to add the node even if the cluster would lose its majority, or knows a different data
+     *     directory under this node's number
      */
     record Add(NodeId id, String address, Roster.Role role, boolean force) implements Change {
         /** Refuses an address that others cannot connect to. */
@@ -32,7 +33,7 @@ public sealed interface MemberRequest {
     /**
      * Removes a node.
      *
-     * @param force also if the cluster would have no majority
+     * @param force whether to remove the node even if the cluster would lose its majority
      */
     record Remove(NodeId id, boolean force) implements Change {}
 

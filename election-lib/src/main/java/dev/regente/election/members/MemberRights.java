@@ -10,10 +10,10 @@ import java.util.TreeSet;
  * Decides who may change the members. Only certificates identify a client; with a shared key, everybody who has the
  * key may change them.
  *
- * @param named the numbers whose certificates may; empty for all
+ * @param named the nodes whose certificates may change the members; if it is empty, every certificate may
  */
 public record MemberRights(Set<NodeId> named) {
-    /** Every certificate may, except that of a removed node. */
+    /** Allows every certificate to change the members, except that of a removed node. */
     public static final MemberRights ALL = new MemberRights(Set.of());
 
     /** Copies the numbers. */
@@ -21,8 +21,8 @@ public record MemberRights(Set<NodeId> named) {
         named = Set.copyOf(named);
     }
 
-    /** Returns why this asker may not make this change; empty if it may. */
-    Optional<String> refusal(AdminRequest.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
+    /** Returns why the client may not make this change, or empty if it may. */
+    Optional<String> findRefusalReason(AdminRequest.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
         if (asker.certified().isEmpty()) {
             return Optional.empty();
         }

@@ -41,17 +41,17 @@ import org.jspecify.annotations.Nullable;
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
     /**
-     * How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them
-     * yet.
+     * How long a voter may be silent before a change that needs it is refused. The delay is needed because a new leader
+     * has not yet heard from all voters.
      */
     private static final long UNREACHABLE_GRACE_NANOS = 3_000_000_000L;
 
-    /** What the service needs of its election. Called on the loop. */
+    /** The functions of the election that this service uses. They are called on the event loop. */
     public interface Host {
-        /** The members with their addresses: those of the last change, or of the settings. */
+        /** Returns the members with their addresses: those of the last change, or of the settings. */
         List<Member> members();
 
-        /** Why the members of this cluster can never change; empty if they can. */
+        /** Returns why the members of this cluster can never change; empty if they can. */
         Optional<String> findReasonMembersAreFixed();
 
         /** Returns why an attached kernel cannot switch to these members yet; empty if all can. */
@@ -87,7 +87,7 @@ public final class MemberService {
     }
 
     /** Records the kernel's reason for refusing a change, which is empty if the change has begun. */
-    public void changeEnded(String reason) {
+    public void onChangeEnded(String reason) {
         refused = reason;
     }
 
@@ -101,7 +101,7 @@ public final class MemberService {
     }
 
     private MemberAnswer answer(MemberRequest request, AdminRequest.Asker asker) {
-        if (member(self).isEmpty()) {
+        if (findMember(self).isEmpty()) {
             Map<NodeId, String> addresses = new LinkedHashMap<>();
             host.members().forEach(each -> addresses.put(each.id(), each.address()));
             return new Outside(addresses);
@@ -112,14 +112,15 @@ public final class MemberService {
         if (kernel.token() == 0) {
             return Optional.ofNullable(kernel.leader())
                     .filter(leader -> !leader.equals(self))
-                    .flatMap(this::member)
+                    .flatMap(this::findMember)
                     .<MemberAnswer>map(leader -> new Redirect(leader.id(), leader.address()))
                     .orElse(Wait.NO_LEADER);
         }
-        MemberAnswer answer = rights.refusal(asker, change, kernel.record().collectRemovedMembers())
+        MemberAnswer answer = rights.findRefusalReason(
+                        asker, change, kernel.record().collectRemovedMembers())
                 .or(host::findReasonMembersAreFixed)
                 .<MemberAnswer>map(Refused::new)
-                .orElseGet(() -> change(change));
+                .orElseGet(() -> advanceChange(change));
         log(change, asker, answer);
         return answer;
     }
@@ -134,7 +135,7 @@ public final class MemberService {
         }
     }
 
-    private Optional<Member> member(NodeId id) {
+    private Optional<Member> findMember(NodeId id) {
         return host.members().stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
@@ -143,13 +144,13 @@ public final class MemberService {
         List<Line> lines = new ArrayList<>();
         for (Member each : host.members()) {
             String leads = each.id().equals(kernel.leader()) ? Line.LEADS : "";
-            lines.add(new Line(each.id(), each.role(), each.address(), leads + state(each, links)));
+            lines.add(new Line(each.id(), each.role(), each.address(), leads + describeState(each, links)));
         }
         boolean changes = kernel.token() > 0 && kernel.configuration() != null;
         return new Listing(lines, changes ? List.copyOf(kernel.awaitedForChange()) : List.of());
     }
 
-    private String state(Member member, Map<NodeId, String> links) {
+    private String describeState(Member member, Map<NodeId, String> links) {
         if (member.id().equals(self)) {
             return kernel.isStale() ? Line.STALE : "answers";
         }
@@ -165,13 +166,13 @@ public final class MemberService {
 
     // ------------------------------------------------------------------ changes
 
-    private MemberAnswer change(Change change) {
+    private MemberAnswer advanceChange(Change change) {
         List<NodeId> old = loop.findPeersWithoutMembershipSupport();
         if (!old.isEmpty()) {
             return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
         if (kernel.configuration() == null) {
-            return request(host.members(), "all nodes are storing the current list of members");
+            return requestChange(host.members(), "all nodes are storing the current list of members");
         }
         Set<NodeId> behind = kernel.awaitedForChange();
         if (!behind.isEmpty()) {
@@ -189,13 +190,13 @@ public final class MemberService {
      */
     private MemberAnswer add(Add add) {
         NodeId id = add.id();
-        Member present = member(id).orElse(null);
+        Member present = findMember(id).orElse(null);
         if (present == null) {
             List<Member> members = new ArrayList<>(host.members());
             members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));
             return refuseAddressInUse(add.address())
                     .or(() -> refuseUnknownDisk(add))
-                    .orElseGet(() -> request(members, id + " joins as an observer first"));
+                    .orElseGet(() -> requestChange(members, id + " joins as an observer first"));
         }
         if (!present.address().equals(add.address())) {
             return new Refused(id + " is a member at " + present.address()
@@ -205,7 +206,7 @@ public final class MemberService {
             return new Done();
         }
         if (present.votes()) {
-            return new Refused(id + " is a " + MemberCodec.word(present.role()) + " already");
+            return new Refused(id + " is a " + MemberCodec.formatRole(present.role()) + " already");
         }
         String link = loop.describeLinks().getOrDefault(id, "not connected");
         if (!link.equals(Mesh.CONNECTED)) {
@@ -214,10 +215,10 @@ public final class MemberService {
                             + ")");
         }
         long disk = hasUnknownDisk(id) ? loop.connectedDisk(id) : 0;
-        List<Member> members = with(new Member(id, add.role(), present.priority(), add.address(), disk));
+        List<Member> members = replaceMember(new Member(id, add.role(), present.priority(), add.address(), disk));
         return refuseUnknownDisk(add)
                 .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
-                .orElseGet(() -> request(members, id + " gets its vote"));
+                .orElseGet(() -> requestChange(members, id + " gets its vote"));
     }
 
     private boolean hasUnknownDisk(NodeId id) {
@@ -231,14 +232,14 @@ public final class MemberService {
             return Optional.empty();
         }
         return Optional.of(
-                new Refused(
-                        add.id() + " has another disk than the one known under this number, so it gets no"
-                                + " vote: give the new machine a new number, or add it with --force if the earlier disk is gone for good"));
+                new Refused(add.id() + " has another disk than the one known under this number, so it gets no"
+                        + " vote: give the new machine a new number, or add it with --force if the earlier disk is "
+                        + "gone for good"));
     }
 
     private MemberAnswer remove(Remove remove) {
         NodeId id = remove.id();
-        Member leaving = member(id).orElse(null);
+        Member leaving = findMember(id).orElse(null);
         if (leaving == null) {
             return new Done();
         }
@@ -248,7 +249,8 @@ public final class MemberService {
             return new Refused(id + " is the only node that may lead, so it cannot be removed");
         }
         Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : checkMajorityRemains(members, id);
-        return obstacle.orElseGet(() -> id.equals(self) ? transferLeadership() : request(members, id + " leaves"));
+        return obstacle.orElseGet(
+                () -> id.equals(self) ? transferLeadership() : requestChange(members, id + " leaves"));
     }
 
     /** Transfers leadership, because a leader does not remove itself. The next leader removes this node. */
@@ -258,7 +260,7 @@ public final class MemberService {
     }
 
     private MemberAnswer move(Move move) {
-        Member present = member(move.id()).orElse(null);
+        Member present = findMember(move.id()).orElse(null);
         if (present != null && present.address().equals(move.address())) {
             return new Done();
         }
@@ -267,7 +269,7 @@ public final class MemberService {
             return inUse.orElse(new Refused(move.id() + " is not a member: add it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
-        return request(with(moved), "the others learn the address of " + move.id());
+        return requestChange(replaceMember(moved), "the others learn the address of " + move.id());
     }
 
     private Optional<MemberAnswer> refuseAddressInUse(String address) {
@@ -277,7 +279,7 @@ public final class MemberService {
                 .map(each -> new Refused(each.id() + " is at " + address + " already: choose another address"));
     }
 
-    private List<Member> with(Member changed) {
+    private List<Member> replaceMember(Member changed) {
         return host.members().stream()
                 .map(each -> each.id().equals(changed.id()) ? changed : each)
                 .toList();
@@ -286,7 +288,8 @@ public final class MemberService {
     /**
      * Delays a change after which no majority would be reachable, and refuses it if the voters stay unreachable.
      *
-     * @param changed the node that is removed, or gets its vote and cannot have voted yet
+     * @param changed the node that is being removed or made a voter; a new voter cannot have voted yet, so it is not
+     *     counted as unreachable
      */
     private Optional<MemberAnswer> checkMajorityRemains(List<Member> next, NodeId changed) {
         Roster roster = new Configuration(0, 0, next).roster(self);
@@ -316,7 +319,7 @@ public final class MemberService {
     }
 
     /** Asks the kernel to change the members. Returns what the change is waiting for now. */
-    private MemberAnswer request(List<Member> members, String step) {
+    private MemberAnswer requestChange(List<Member> members, String step) {
         Optional<String> reason = host.findReasonToWait(new Configuration(0, 0, members).roster(self));
         if (reason.isPresent()) {
             return new Wait(reason.get());

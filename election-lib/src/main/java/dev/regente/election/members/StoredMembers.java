@@ -12,10 +12,10 @@ public final class StoredMembers {
     private StoredMembers() {}
 
     /** Returns the members in the form of the setting {@code peers}. */
-    public static String asPeers(List<Member> stored) {
+    public static String formatAsPeers(List<Member> stored) {
         List<String> peers = new ArrayList<>();
         for (Member each : stored) {
-            String role = each.role() == Roster.Role.VOTER ? "" : "/" + MemberCodec.word(each.role());
+            String role = each.role() == Roster.Role.VOTER ? "" : "/" + MemberCodec.formatRole(each.role());
             String priority = each.priority() == 0 ? "" : "/priority=" + each.priority();
             peers.add(each.id().number() + "=" + each.address() + role + priority);
         }
@@ -23,11 +23,12 @@ public final class StoredMembers {
     }
 
     /**
-     * Returns a warning, with the command that helps, for each setting of a node that its stored members override.
+     * Returns a warning, with the command that fixes the mismatch, for each setting of a node that its stored members
+     * override.
      *
      * @param settings this node as its settings describe it
      */
-    public static List<String> overrides(Member settings, List<Member> stored) {
+    public static List<String> describeOverriddenSettings(Member settings, List<Member> stored) {
         NodeId self = settings.id();
         String place = self.number() + "=" + settings.address();
         Optional<Member> own =
@@ -36,7 +37,8 @@ public final class StoredMembers {
         if (own.isPresent() && !own.get().address().equals(settings.address())) {
             warnings.add("the other nodes look for this node at " + own.get().address() + ", and its settings say "
                     + settings.address()
-                    + ": nodes without the new address in their settings cannot connect. To store the new address, run the command: move "
+                    + ": nodes without the new address in their settings cannot connect. To store the new "
+                    + "address, run the command: move "
                     + place);
         }
         if (settings.votes() && !own.map(Member::votes).orElse(false)) {

@@ -127,9 +127,9 @@ final class RollingFile {
         out.close();
         out = null;
         for (int i = keep; i >= 1; i--) {
-            Path from = i == 1 ? file : olderFile(i - 1);
+            Path from = i == 1 ? file : resolveOlderFile(i - 1);
             if (Files.exists(from)) {
-                Files.move(from, olderFile(i), StandardCopyOption.REPLACE_EXISTING);
+                Files.move(from, resolveOlderFile(i), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         // If no older files are kept, the file itself is deleted.
@@ -137,7 +137,7 @@ final class RollingFile {
         openFile();
     }
 
-    private Path olderFile(int i) {
+    private Path resolveOlderFile(int i) {
         return file.resolveSibling(file.getFileName() + "." + i);
     }
 

@@ -26,7 +26,7 @@ final class WatchedThreads extends ThreadGroup {
 
     @Override
     public void uncaughtException(Thread thread, Throwable e) {
-        SupervisedThread.insist(
+        SupervisedThread.retryOnOutOfMemory(
                 Long.MAX_VALUE,
                 () -> SupervisedThread.log(() -> LOG.error(
                         "{}: the thread {} of its HTTP endpoint has ended: if the endpoint does not answer any more,"

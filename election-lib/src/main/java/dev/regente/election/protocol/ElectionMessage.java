@@ -424,7 +424,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         /**
          * Tells a process that another process has used a copy of its disk, with boot numbers up to {@code usedBoot}.
          */
-        public static ReplaceRefused superseded(int toBoot, int usedBoot) {
+        public static ReplaceRefused forSupersededProcess(int toBoot, int usedBoot) {
             return new ReplaceRefused(toBoot, SUPERSEDED + usedBoot);
         }
 

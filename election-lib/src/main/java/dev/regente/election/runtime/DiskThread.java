@@ -152,7 +152,7 @@ final class DiskThread {
             LOG.warn("the disk thread was interrupted; it ignores the interrupt. Do not interrupt Regente's threads");
             return;
         }
-        loop.report(e);
+        loop.reportFailure(e);
         // The loop abandons this thread, which must not write anything after the lost records.
         abandoned = true;
     }

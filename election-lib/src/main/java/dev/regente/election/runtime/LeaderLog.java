@@ -143,10 +143,10 @@ final class LeaderLog {
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
         if (isOutside) {
-            warn.accept(" is not a member of the cluster, whose voters are " + Phrases.nodes(members.voters())
+            warn.accept(" is not a member of the cluster, whose voters are " + Phrases.formatNodes(members.voters())
                     + ". Add it with 'regente node add', or stop it.");
         } else if (!members.voters().equals(roster.voters())) {
-            info.accept(": the voters are now " + Phrases.nodes(members.voters()) + ".");
+            info.accept(": the voters are now " + Phrases.formatNodes(members.voters()) + ".");
         }
         roster = members;
         watchVoters();
@@ -161,9 +161,11 @@ final class LeaderLog {
         }
         String peers;
         if (needed == others.size()) {
-            peers = Phrases.nodes(others);
+            peers = Phrases.formatNodes(others);
         } else {
-            peers = needed == 1 ? "node " + Phrases.numbers(others, "or") : needed + " of " + Phrases.nodes(others);
+            peers = needed == 1
+                    ? "node " + Phrases.formatNumbers(others, "or")
+                    : needed + " of " + Phrases.formatNodes(others);
         }
         info.accept(" has started, and is waiting for " + peers + ". An election needs " + roster.quorum() + " of "
                 + roster.voters().size() + " voters.");

@@ -141,12 +141,12 @@ public final class NodeLoop {
     /** Forwards the failure and the end of the event loop to {@link NodeShutdown}. */
     private final class LoopOwner implements EventLoop.Owner {
         @Override
-        public void failed(Throwable e) {
+        public void onFailure(Throwable e) {
             shutdown.handleFailure(e);
         }
 
         @Override
-        public void ended() {
+        public void onEnded() {
             shutdown.finish();
         }
     }

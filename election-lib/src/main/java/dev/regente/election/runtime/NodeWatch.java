@@ -148,7 +148,7 @@ final class NodeWatch implements LeaderLog.View {
     void onNotice(KernelHost<?> from, Notice notice) {
         if (leaderLog != null
                 && notice instanceof ElectionNotice it
-                && leaderLog.queueNotice(nameInLog(from), it, node.loop.now())) {
+                && leaderLog.queueNotice(getNameInLog(from), it, node.loop.now())) {
             logTimer.start(LOG_AFTER_NANOS);
         }
     }
@@ -162,7 +162,7 @@ final class NodeWatch implements LeaderLog.View {
         }
     }
 
-    private String nameInLog(KernelHost<?> host) {
+    private String getNameInLog(KernelHost<?> host) {
         return node.shared == null ? "" : host.name();
     }
 
@@ -215,7 +215,7 @@ final class NodeWatch implements LeaderLog.View {
     @Override
     public boolean waitsForUnknownHolder(String election) {
         for (KernelHost<?> host : node.hosts()) {
-            if (nameInLog(host).equals(election) && host.setup().kernel() instanceof LeaseKernel kernel) {
+            if (getNameInLog(host).equals(election) && host.setup().kernel() instanceof LeaseKernel kernel) {
                 return kernel.isHolderUnknown() && kernel.whyIneligible() == null;
             }
         }
@@ -225,8 +225,9 @@ final class NodeWatch implements LeaderLog.View {
     @Override
     public String describeState(String election) {
         for (KernelHost<?> host : node.hosts()) {
-            String state =
-                    nameInLog(host).equals(election) ? host.setup().listener().describeLeaderlessState() : "";
+            String state = getNameInLog(host).equals(election)
+                    ? host.setup().listener().describeLeaderlessState()
+                    : "";
             if (!state.isEmpty()) {
                 return state;
             }

@@ -157,7 +157,7 @@ final class SharedChannel implements Mesh.Receiver {
     private void scheduleFlush() {
         if (!flushScheduled) {
             flushScheduled = true;
-            node.loop.afterEvent(this::flush);
+            node.loop.runAfterEvent(this::flush);
         }
     }
 

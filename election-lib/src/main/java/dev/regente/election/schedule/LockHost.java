@@ -61,7 +61,7 @@ final class LockHost {
         if (newLimit.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("the silence limit of a job must be at least 1 ms, not " + newLimit);
         }
-        limit = Duration.ofNanos(Durations.nanos(newLimit));
+        limit = Duration.ofNanos(Durations.toClampedNanos(newLimit));
     }
 
     /** Takes the lock. Returns false if another node's run is in progress. */

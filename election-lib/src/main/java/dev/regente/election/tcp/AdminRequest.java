@@ -111,7 +111,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     }
 
     @Override
-    public void failed(Throwable e) {
+    public void onFailure(Throwable e) {
         answer.completeExceptionally(e);
     }
 }

@@ -45,7 +45,7 @@ final class BackgroundThread {
                 try {
                     work.run();
                 } catch (Throwable e) {
-                    SupervisedThread.insist(Long.MAX_VALUE, () -> onFailure.accept(e));
+                    SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> onFailure.accept(e));
                 }
             });
             return true;

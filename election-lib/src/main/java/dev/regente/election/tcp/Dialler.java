@@ -126,11 +126,11 @@ final class Dialler {
         if (hasNewTarget) {
             if (peer.attempt != null
                     && peer.attempt.state() == Link.State.CONNECTING
-                    && !peer.targets().contains(peer.target)) {
+                    && !peer.listTargets().contains(peer.target)) {
                 mesh.closeLink(peer.attempt, "the name " + address.address.host() + " has another address now");
             }
             dial(peer);
-        } else if (peer.targets().isEmpty()) {
+        } else if (peer.listTargets().isEmpty()) {
             retryLater(peer, address.describeProblem());
         }
     }

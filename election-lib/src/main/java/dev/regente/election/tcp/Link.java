@@ -142,7 +142,7 @@ final class Link implements EventLoop.Selected {
     }
 
     @Override
-    public void ready(SelectionKey selected) {
+    public void onReady(SelectionKey selected) {
         if (state == State.CLOSED) {
             // An earlier event of the same selector call has closed this link, so using the key would throw an
             // exception.
@@ -461,7 +461,7 @@ final class Link implements EventLoop.Selected {
     private void flushAfterEvent() {
         if (!flushScheduled) {
             flushScheduled = true;
-            mesh.loop.afterEvent(this::flushNow);
+            mesh.loop.runAfterEvent(this::flushNow);
         }
     }
 

@@ -83,6 +83,7 @@ public final class LoopbackPorts {
         return peers(List.copyOf(ports));
     }
 
+    /** Formats the ports as a list of peers, numbered from 1. */
     private static String peers(List<Integer> ports) {
         return IntStream.rangeClosed(1, ports.size())
                 .mapToObj(id -> id + "=127.0.0.1:" + ports.get(id - 1))

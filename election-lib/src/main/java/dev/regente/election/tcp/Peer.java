@@ -83,17 +83,17 @@ final class Peer {
         return addresses.stream().anyMatch(PeerAddress::isResolving);
     }
 
-    List<InetSocketAddress> targets() {
+    List<InetSocketAddress> listTargets() {
         return addresses.stream()
-                .flatMap(address -> address.targets().stream())
+                .flatMap(address -> address.listTargets().stream())
                 .distinct()
                 .toList();
     }
 
-    /** Returns the address to which one of the {@link #targets} belongs. */
+    /** Returns the address to which one of the {@link #listTargets} belongs. */
     Address findAddressOf(InetSocketAddress known) {
         return addresses.stream()
-                .filter(each -> each.targets().contains(known))
+                .filter(each -> each.listTargets().contains(known))
                 .findFirst()
                 .orElseThrow()
                 .address;
@@ -105,7 +105,7 @@ final class Peer {
      */
     @Nullable
     InetSocketAddress chooseNextTarget() {
-        List<InetSocketAddress> targets = targets();
+        List<InetSocketAddress> targets = listTargets();
         if (targets.isEmpty()) {
             return null;
         }

@@ -53,7 +53,7 @@ final class PeerAddress {
      * Returns the socket addresses to dial. While look-ups fail, these are the last result of a look-up and the address
      * at which the peer last answered.
      */
-    List<InetSocketAddress> targets() {
+    List<InetSocketAddress> listTargets() {
         List<InetAddress> hosts = new ArrayList<>(found);
         if (hasFailed && lastWorking != null && !hosts.contains(lastWorking)) {
             hosts.add(lastWorking);
@@ -67,7 +67,7 @@ final class PeerAddress {
      * Records that the peer has answered at this target. Ignores a target that belongs to another address of the peer.
      */
     void recordSuccess(InetSocketAddress target) {
-        if (targets().contains(target)) {
+        if (listTargets().contains(target)) {
             lastWorking = target.getAddress();
         }
     }
@@ -76,7 +76,7 @@ final class PeerAddress {
         return running > 0;
     }
 
-    /** Says why there are no {@link #targets}. */
+    /** Says why there are no {@link #listTargets}. */
     String describeProblem() {
         return hasFailed
                 ? "the name " + address.host() + " is unknown"
@@ -108,13 +108,13 @@ final class PeerAddress {
         if (lookup.number() < newestAnswer) {
             return false;
         }
-        List<InetSocketAddress> before = targets();
+        List<InetSocketAddress> before = listTargets();
         hasFailed = result.isEmpty();
         if (!hasFailed) {
             newestAnswer = lookup.number();
             found = result;
         }
-        return !before.containsAll(targets());
+        return !before.containsAll(listTargets());
     }
 
     /**

@@ -40,7 +40,7 @@ class RestoredNodeTest {
         effects = new RecordedEffects();
         kernel =
                 new ElectionKernel(ElectionSettings.of(N1, Roster.of(voters), SafetyLevel.LEASED), BullyNominator::new);
-        TermRecord empty = TermRecord.empty(N1, DISK);
+        TermRecord empty = TermRecord.createEmpty(N1, DISK);
         TermRecord record = empty.with(empty.disk().asAdmitted());
         kernel.on(
                 new Event.Started<>(new Restored(Map.of(TermRecord.STORE, List.of(record.toValue())), 0), DISK),

@@ -49,7 +49,7 @@ class RulesTest {
 
     /** The record of a disk that may vote, knows the others and has promised nothing. */
     private static TermRecord record() {
-        TermRecord empty = TermRecord.empty(N3, 3);
+        TermRecord empty = TermRecord.createEmpty(N3, 3);
         return empty.with(empty.disk().asAdmitted().withPeer(N1, 1, 0).withPeer(N2, 2, 0));
     }
 

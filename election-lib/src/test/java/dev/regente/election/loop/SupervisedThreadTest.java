@@ -49,7 +49,7 @@ class SupervisedThreadTest {
     @EnumSource(Failures.class)
     void taskIsCalledAgainOnlyWithoutMemory(Failures kind) {
         List<Integer> left = new ArrayList<>(List.of(1, 2, 3));
-        Runnable insisting = () -> SupervisedThread.insist(Long.MAX_VALUE, () -> kind.whileAny(left));
+        Runnable insisting = () -> SupervisedThread.retryOnOutOfMemory(Long.MAX_VALUE, () -> kind.whileAny(left));
         if (kind == Failures.NO_MEMORY) {
             insisting.run();
             assertThat(left).isEmpty();

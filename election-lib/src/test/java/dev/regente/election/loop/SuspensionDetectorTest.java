@@ -83,10 +83,10 @@ class SuspensionDetectorTest {
     void uptimeIsReadFromSystemFile(@TempDir Path folder) throws IOException {
         Path file = folder.resolve("uptime");
         Files.writeString(file, "12345.67 9876.54\n");
-        assertThat(ClockReading.now(file).uptimeNanos()).isEqualTo(12_345_670 * MS);
+        assertThat(ClockReading.readNow(file).uptimeNanos()).isEqualTo(12_345_670 * MS);
         Files.writeString(file, "twelve");
-        assertThat(ClockReading.now(file).uptimeNanos()).isEqualTo(ClockReading.NO_UPTIME);
-        assertThat(ClockReading.now(folder.resolve("no-such-file")).uptimeNanos())
+        assertThat(ClockReading.readNow(file).uptimeNanos()).isEqualTo(ClockReading.NO_UPTIME);
+        assertThat(ClockReading.readNow(folder.resolve("no-such-file")).uptimeNanos())
                 .isEqualTo(ClockReading.NO_UPTIME);
     }
 

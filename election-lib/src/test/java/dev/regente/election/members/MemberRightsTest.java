@@ -31,7 +31,7 @@ class MemberRightsTest {
     })
     void whoMayChangeTheMembers(String certified, String named, int leaving, String expected) {
         assertThat(new MemberRights(nodes(named))
-                        .refusal(
+                        .findRefusalReason(
                                 new AdminRequest.Asker(nodes(certified), "10.0.0.1"),
                                 new MemberRequest.Remove(NodeId.of(leaving), false),
                                 nodes("2"))

@@ -27,9 +27,9 @@ class PeerAddressTest {
         address.finishLookup(next(), List.of(machine(2).getAddress()));
         address.recordSuccess(machine(2));
         address.finishLookup(next(), List.of(machine(1).getAddress()));
-        assertThat(address.targets()).containsExactly(machine(1));
+        assertThat(address.listTargets()).containsExactly(machine(1));
         assertThat(address.finishLookup(next(), List.of())).isTrue();
-        assertThat(address.targets()).containsExactly(machine(1), machine(2));
+        assertThat(address.listTargets()).containsExactly(machine(1), machine(2));
     }
 
     @Test
@@ -38,7 +38,7 @@ class PeerAddressTest {
         assertThat(address.finishLookup(next(), List.of(machine(2).getAddress())))
                 .isTrue();
         assertThat(address.finishLookup(slow, List.of(machine(1).getAddress()))).isFalse();
-        assertThat(address.targets()).containsExactly(machine(2));
+        assertThat(address.listTargets()).containsExactly(machine(2));
     }
 
     @Test

@@ -158,7 +158,7 @@ public final class StoreThread implements StoreLink {
                 ? null
                 : "the last request to " + store + " took " + took / 1_000_000
                         + " ms, more than a quarter of the lease ("
-                        + Durations.text(lease) + "): if that is usual, raise the lease to "
+                        + Durations.format(lease) + "): if that is usual, raise the lease to "
                         + (4 * took / ONE_SECOND_NANOS + 1) + " s or more";
         if (reason != null) {
             return store + " has failed" + (seconds == 0 ? "" : " for " + seconds + " s") + ": " + reason
@@ -387,7 +387,7 @@ public final class StoreThread implements StoreLink {
         } else if (e instanceof IOException || e instanceof RuntimeException) {
             failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         } else {
-            loop.report(e);
+            loop.reportFailure(e);
             abandoned = true;
         }
     }
