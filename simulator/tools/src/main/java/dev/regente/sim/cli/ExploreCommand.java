@@ -225,7 +225,7 @@ final class ExploreCommand extends SimSubcommand {
     }
 
     private static void printResult(ExploreTarget target, SearchResult<?> result, Strategy order, PrintWriter out) {
-        String within = target.bounds().text();
+        String within = target.bounds().toText();
         out.printf(
                 Locale.ROOT,
                 "%s%s: %,d generated, %,d distinct, depth %d, %.2f s, %,.0f generated/s%n",
@@ -301,7 +301,7 @@ final class ExploreCommand extends SimSubcommand {
             ExploreTarget target, SearchResult<?> result, Strategy order, List<ExploreFile> found) {
         ObjectNode report = JsonNodeFactory.instance.objectNode();
         report.put("name", target.name());
-        report.put("bounds", target.bounds().text());
+        report.put("bounds", target.bounds().toText());
         report.put("strategy", order.optionValue());
         report.put("generated", result.generated());
         report.put("distinct", result.distinct());

@@ -64,9 +64,9 @@ final class ShrinkCommand extends SimSubcommand {
         Shrinker.Result result;
         try (ProgressLine line = new ProgressLine(err)) {
             result = new Shrinker(recorded)
-                    .property(broken)
+                    .withProperty(broken)
                     .continueWhile(() -> System.nanoTime() - begun < timeLimitNanos)
-                    .watch(progress -> {
+                    .withProgressListener(progress -> {
                         progress.best().ifPresent(best -> {
                             save(best, target);
                             saved.set(true);

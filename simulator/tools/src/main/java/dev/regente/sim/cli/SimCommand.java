@@ -82,7 +82,7 @@ public class SimCommand implements Callable<Integer> {
                     .orElse(0);
             for (String name : BundledScenarios.names()) {
                 out.println("  " + name + " ".repeat(width - name.length()) + "  "
-                        + ScenarioSource.find(name).summary());
+                        + ScenarioSource.find(name).readHeaderComment());
             }
             out.println("to be explored only:");
             Explorable.all().forEach(each -> out.printf("  %-20s %s%n", each.name(), each.description()));

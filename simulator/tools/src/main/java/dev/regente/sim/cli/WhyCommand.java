@@ -69,7 +69,7 @@ final class WhyCommand extends SimSubcommand {
                 + NodeLabels.of(recorded.scenario()).text(curve.property())
                 + " is broken when the run continues at random from each event:");
         for (FailureCurve.Point point : curve.points()) {
-            Interval interval = point.failed().interval();
+            Interval interval = point.failed().confidenceInterval();
             out.printf(
                     Locale.ROOT,
                     "%7d %12.6f s %5.0f %% (%3.0f to %3.0f) %s%n",

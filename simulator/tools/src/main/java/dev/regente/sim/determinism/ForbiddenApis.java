@@ -22,41 +22,45 @@ final class ForbiddenApis {
     private record Rule(Pattern owner, Pattern member, String instead) {}
 
     private static final List<Rule> RULES = List.of(
-            rule("java/lang/System", "nanoTime|currentTimeMillis", TIME),
-            rule("java/lang/System", "identityHashCode", IDENTITY),
-            rule("java/lang/System", "out|err|in|getenv|getProperty|console|exit|load.*", IO),
-            rule("java/lang/Object", "hashCode", IDENTITY),
-            rule("java/lang/Object", "wait|notify|notifyAll", THREADS),
-            rule("java/lang/Math|java/lang/StrictMath", "random", RANDOMNESS),
-            rule("java/time/.*", "now|system.*|tick.*", TIME),
-            rule("java/util/(Date|Calendar|GregorianCalendar)", "<init>|getInstance", TIME),
-            rule(
+            createRule("java/lang/System", "nanoTime|currentTimeMillis", TIME),
+            createRule("java/lang/System", "identityHashCode", IDENTITY),
+            createRule("java/lang/System", "out|err|in|getenv|getProperty|console|exit|load.*", IO),
+            createRule("java/lang/Object", "hashCode", IDENTITY),
+            createRule("java/lang/Object", "wait|notify|notifyAll", THREADS),
+            createRule("java/lang/Math|java/lang/StrictMath", "random", RANDOMNESS),
+            createRule("java/time/.*", "now|system.*|tick.*", TIME),
+            createRule("java/util/(Date|Calendar|GregorianCalendar)", "<init>|getInstance", TIME),
+            createRule(
                     "java/util/(Random|SplittableRandom)|java/util/random/.*|java/security/SecureRandom",
                     ".*",
                     RANDOMNESS),
-            rule("java/util/concurrent/ThreadLocalRandom", ".*", RANDOMNESS),
-            rule("java/util/UUID", "randomUUID", RANDOMNESS),
-            rule("java/util/Collections", "shuffle", RANDOMNESS),
-            rule(
+            createRule("java/util/concurrent/ThreadLocalRandom", ".*", RANDOMNESS),
+            createRule("java/util/UUID", "randomUUID", RANDOMNESS),
+            createRule("java/util/Collections", "shuffle", RANDOMNESS),
+            createRule(
                     "java/lang/Thread.*|java/lang/InheritableThreadLocal|java/lang/Process.*|java/lang/Runtime",
                     ".*",
                     THREADS),
-            rule("java/util/(Timer|TimerTask)", ".*", TIME),
-            rule("java/util/concurrent/(?!TimeUnit).*", ".*", THREADS),
-            rule("java/util/(Collection|Arrays|stream/.*)", "parallel.*", THREADS),
-            rule(
+            createRule("java/util/(Timer|TimerTask)", ".*", TIME),
+            createRule("java/util/concurrent/(?!TimeUnit).*", ".*", THREADS),
+            createRule("java/util/(Collection|Arrays|stream/.*)", "parallel.*", THREADS),
+            createRule(
                     "java/io/(File|FileReader|FileWriter|FileInputStream|FileOutputStream|RandomAccessFile|PrintStream)",
                     ".*",
                     IO),
-            rule("java/nio/(file|channels)/.*|java/net/.*|javax/net/.*|java/sql/.*|java/rmi/.*", ".*", IO),
-            rule("java/util/logging/.*|org/slf4j/.*|org/apache/logging/.*", ".*", IO),
-            rule("java/lang/reflect/.*|java/lang/invoke/MethodHandles.*", ".*", REFLECTION),
-            rule("java/lang/Class", "forName|get(Declared)?(Methods?|Fields?|Constructors?)|newInstance", REFLECTION),
-            rule(
+            createRule("java/nio/(file|channels)/.*|java/net/.*|javax/net/.*|java/sql/.*|java/rmi/.*", ".*", IO),
+            createRule("java/util/logging/.*|org/slf4j/.*|org/apache/logging/.*", ".*", IO),
+            createRule("java/lang/reflect/.*|java/lang/invoke/MethodHandles.*", ".*", REFLECTION),
+            createRule(
+                    "java/lang/Class",
+                    "forName|get(Declared)?(Methods?|Fields?|Constructors?)|newInstance",
+                    REFLECTION),
+            createRule(
                     "java/util/(Hash|Identity|WeakHash)(Map|Set|HashMap)?",
                     "(keySet|values|entrySet|forEach|iterator|stream|toString|replaceAll)",
                     ORDER),
-            rule("java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap|Hashtable|EnumSet)", "hashCode", IDENTITY));
+            createRule(
+                    "java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap|Hashtable|EnumSet)", "hashCode", IDENTITY));
 
     /** Matches calls like {@code Set.of} with at most one element: such a collection has only one order. */
     private static final String AT_MOST_ONE = "\\((Ljava/lang/Object;)?\\).*";
@@ -65,7 +69,7 @@ final class ForbiddenApis {
 
     private ForbiddenApis() {}
 
-    private static Rule rule(String owner, String member, String instead) {
+    private static Rule createRule(String owner, String member, String instead) {
         return new Rule(Pattern.compile(owner), Pattern.compile(member), instead);
     }
 

@@ -1,7 +1,7 @@
 package dev.regente.sim.experiment;
 
 import static dev.regente.sim.experiment.IdealCluster.MILLI;
-import static dev.regente.sim.experiment.IdealCluster.range;
+import static dev.regente.sim.experiment.IdealCluster.idRange;
 
 import dev.regente.sim.core.Latency;
 import java.util.List;
@@ -81,7 +81,7 @@ record BullyTheory(Comparison table, long seed) {
     private void compareRandomDelays(int n, int lowest) {
         IdealCluster world = IdealCluster.of(BULLY, n)
                 .withDownNodes(List.of(n))
-                .withStarters(range(lowest, Math.min(n, lowest + 2)))
+                .withStarters(idRange(lowest, Math.min(n, lowest + 2)))
                 .withTiming(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
         String what = "random delays, " + lowest + " is the lowest of several starters: sent";
         double sent = world.run(seed + lowest).totalMessages();

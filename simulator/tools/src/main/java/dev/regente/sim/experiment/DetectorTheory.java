@@ -167,7 +167,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
                 .addApproximation(0.005, wait, Theory.phiTimeout(100, 10, phi), silence.meanInterval(), times);
         if (phi <= 3) {
             String what = at + "wrong suspicions a heartbeat (within 10 %: the window is a sample)";
-            Interval wrong = new Proportion(suspicions, (long) times * count / 2).interval();
+            Interval wrong = new Proportion(suspicions, (long) times * count / 2).confidenceInterval();
             table.forAlgorithm("phi-accrual", 2).addApproximation(0.10, what, Math.pow(10, -phi), wrong, times);
         }
     }

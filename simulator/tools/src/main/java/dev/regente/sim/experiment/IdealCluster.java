@@ -36,10 +36,10 @@ record IdealCluster(
 
     /** Creates a cluster of the nodes 1 to {@code n}. */
     static IdealCluster of(String algorithm, int n) {
-        return of(algorithm, range(1, n));
+        return of(algorithm, idRange(1, n));
     }
 
-    static List<Integer> range(int from, int to) {
+    static List<Integer> idRange(int from, int to) {
         return IntStream.rangeClosed(from, to).boxed().toList();
     }
 

@@ -1,7 +1,7 @@
 package dev.regente.sim.experiment;
 
 import static dev.regente.sim.experiment.IdealCluster.MILLI;
-import static dev.regente.sim.experiment.IdealCluster.range;
+import static dev.regente.sim.experiment.IdealCluster.idRange;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
@@ -93,7 +93,7 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
     private void compareSplitVotes(int n, int down, double latency) {
         long unit = 1_000 * MILLI;
         IdealCluster world = IdealCluster.of(RAFT, n)
-                .withDownNodes(range(n - down + 1, n))
+                .withDownNodes(idRange(n - down + 1, n))
                 .withTiming(Latency.fixed((long) (latency * unit)), unit);
         long splits = 0;
         Sample elected = new Sample();
@@ -105,7 +105,7 @@ record RandomizedElectionTheory(Comparison table, long seed, int runs) {
         String what = down + " down, latency " + latency + " of the range: ";
         double chance = Theory.raftSplitVoteProbability(n, n - down, latency);
         table.forAlgorithm(RAFT, n)
-                .addStatistic(2, what + "P(split)", chance, new Proportion(splits, runs).interval(), runs);
+                .addStatistic(2, what + "P(split)", chance, new Proportion(splits, runs).confidenceInterval(), runs);
         if (latency <= 0.1) {
             String mean = what + "mean time, (1 + 1/(s+1) + l)/(1-P) + l (within 5 %)";
             table.forAlgorithm(RAFT, n)

@@ -1,6 +1,6 @@
 package dev.regente.sim.experiment;
 
-import static dev.regente.sim.experiment.IdealCluster.range;
+import static dev.regente.sim.experiment.IdealCluster.idRange;
 
 import dev.regente.sim.stats.Chart;
 import dev.regente.sim.stats.Interval;
@@ -155,7 +155,7 @@ record RingTheory(Comparison table, long seed, int runs) {
     private Sample sampleRandomRings(String algorithm, int n, ToDoubleFunction<Measured> what) {
         Random random = new Random(seed * 31 + n);
         Sample sample = new Sample();
-        List<Integer> ring = new ArrayList<>(range(1, n));
+        List<Integer> ring = new ArrayList<>(idRange(1, n));
         for (int i = 0; i < Math.max(20, Math.min(runs, 64L * runs / n)); i++) {
             Collections.shuffle(ring, random);
             sample.add(what.applyAsDouble(run(algorithm, List.copyOf(ring))));
@@ -164,7 +164,7 @@ record RingTheory(Comparison table, long seed, int runs) {
     }
 
     private void comparePartialStarts(int n) {
-        List<Integer> half = range(1, (n + 1) / 2);
+        List<Integer> half = idRange(1, (n + 1) / 2);
         int k = half.size();
         IdealCluster leLann = IdealCluster.of("le-lann", n);
         table.forAlgorithm("le-lann", n)
@@ -179,7 +179,7 @@ record RingTheory(Comparison table, long seed, int runs) {
         table.forAlgorithm(LIST, n)
                 .addExact("one starts: ids carried, n(n+1)/2", n * (n + 1) / 2.0, one.readNumber("idsCarried"));
         table.forAlgorithm(LIST, n)
-                .addExact("all start: 2n^2", 2 * n * n, run(LIST, range(1, n)).totalMessages());
+                .addExact("all start: 2n^2", 2 * n * n, run(LIST, idRange(1, n)).totalMessages());
         Measured down = IdealCluster.of(LIST, n)
                 .withDownNodes(List.of(n))
                 .withStarters(List.of(1))
@@ -188,7 +188,7 @@ record RingTheory(Comparison table, long seed, int runs) {
         table.forAlgorithm(LIST, n)
                 .addExact("n down, one starts: delivered, 2(n-1)", 2 * (n - 1), down.deliveredMessages());
         Sample every = new Sample();
-        range(1, n)
+        idRange(1, n)
                 .forEach(
                         i -> every.add(runWithSingleStarter(CHANG_ROBERTS, n, i).totalMessages()));
         table.forAlgorithm(CHANG_ROBERTS, n).addExact("one starts: best, 2n", 2 * n, every.min());
@@ -199,7 +199,7 @@ record RingTheory(Comparison table, long seed, int runs) {
         table.forAlgorithm(STARTERS, n).addExact("one starts: it wins", 2, alone.readNumber("finalLeader"));
         Sample some = new Sample();
         Random random = new Random(seed + n);
-        List<Integer> order = new ArrayList<>(range(1, n));
+        List<Integer> order = new ArrayList<>(idRange(1, n));
         for (int i = 0; i < runs; i++) {
             Collections.shuffle(order, random);
             IdealCluster world = IdealCluster.of(STARTERS, List.copyOf(order)).withStarters(half);
@@ -210,7 +210,7 @@ record RingTheory(Comparison table, long seed, int runs) {
     }
 
     private void compareElectionTimes(int n) {
-        Measured chang = run(CHANG_ROBERTS, range(1, n));
+        Measured chang = run(CHANG_ROBERTS, idRange(1, n));
         table.forAlgorithm(CHANG_ROBERTS, n)
                 .addExact("all start: elected at, n", n, chang.readNumber("electedAtMillis"));
         table.forAlgorithm(CHANG_ROBERTS, n)
@@ -218,7 +218,7 @@ record RingTheory(Comparison table, long seed, int runs) {
         double worst = runWithSingleStarter(CHANG_ROBERTS, n, 1).readNumber("electedAtMillis");
         table.forAlgorithm(CHANG_ROBERTS, n).addExact("worst single starter: elected at, 2n-1", 2 * n - 1, worst);
         int levels = 32 - Integer.numberOfLeadingZeros(n - 1);
-        double hirschberg = run(HIRSCHBERG_SINCLAIR, range(1, n)).readNumber("electedAtMillis");
+        double hirschberg = run(HIRSCHBERG_SINCLAIR, idRange(1, n)).readNumber("electedAtMillis");
         String what = "elected at, 2(2^ceil(lg n)-1) + n";
         table.forAlgorithm(HIRSCHBERG_SINCLAIR, n).addExact(what, 2 * ((1 << levels) - 1) + n, hirschberg);
         double list = runWithSingleStarter(LIST, n, 1).readNumber("agreedAtMillis");

@@ -57,7 +57,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     }
 
     /** Returns these bounds, with unset values taken from {@code others}. */
-    public Bounds or(Bounds others) {
+    public Bounds withDefaultsFrom(Bounds others) {
         Map<Bound, Integer> all = new TreeMap<>(others.numbers);
         all.putAll(numbers);
         return new Bounds(
@@ -76,7 +76,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     }
 
     /** Formats the explicitly set bounds on one line, such as {@code crashes=1 network=set}. */
-    public String text() {
+    public String toText() {
         List<String> words = new ArrayList<>();
         numbers.forEach((bound, number) -> words.add(bound.optionName() + "=" + (number < 0 ? "any" : number)));
         if (network != null) {
@@ -86,7 +86,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         return String.join(" ", words);
     }
 
-    /** Parses the result of {@link #text}. */
+    /** Parses the result of {@link #toText}. */
     public static Bounds parse(String text) {
         Map<Bound, Integer> numbers = new TreeMap<>();
         Network network = null;

@@ -178,7 +178,7 @@ public record ExploreFile(
             lines.add("scenario " + scenario.size());
             lines.addAll(scenario);
         }
-        lines.add("bounds " + bounds.text());
+        lines.add("bounds " + bounds.toText());
         lines.add("violation " + violation);
         lines.add("begin " + begin);
         lines.addAll(steps);

@@ -15,7 +15,7 @@ public final class Resources {
     private Resources() {}
 
     /**
-     * Returns the content of a resource.
+     * Reads a resource and returns its bytes.
      *
      * @throws IllegalStateException if this build is missing the resource
      */

@@ -169,7 +169,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
     }
 
     /** Returns the comment on the first line of the scenario, or an empty string if that line is not a comment. */
-    public String summary() {
+    public String readHeaderComment() {
         String first = text.lines().findFirst().orElse("");
         return first.startsWith("#") ? first.substring(1).strip() : "";
     }

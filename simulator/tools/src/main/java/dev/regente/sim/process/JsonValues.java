@@ -98,7 +98,7 @@ public final class JsonValues {
         } else if (value instanceof Value.Rec rec && rec.name().startsWith("$")) {
             return rec.seq(ITEMS);
         }
-        throw typeMismatch(value, "an array");
+        throw createTypeMismatch(value, "an array");
     }
 
     /** Converts a value to a string, or throws {@code IllegalArgumentException} if it has another type. */
@@ -106,7 +106,7 @@ public final class JsonValues {
         if (value instanceof Value.Text text && !isLiteral(text.value())) {
             return text.value().startsWith("\"") ? text.value().substring(1) : text.value();
         }
-        throw typeMismatch(value, "a string");
+        throw createTypeMismatch(value, "a string");
     }
 
     /** Converts a value to a {@code long}. */
@@ -114,14 +114,14 @@ public final class JsonValues {
         if (value instanceof Value.Num number) {
             return number.value();
         }
-        throw typeMismatch(value, "a whole number");
+        throw createTypeMismatch(value, "a whole number");
     }
 
     /** Converts a value to an {@code int}. */
     static int asInt(Value value) {
         long number = asLong(value);
         if (number != (int) number) {
-            throw typeMismatch(value, "a number of 32 bits");
+            throw createTypeMismatch(value, "a number of 32 bits");
         }
         return (int) number;
     }
@@ -136,7 +136,7 @@ public final class JsonValues {
     /** Converts a value to a {@code boolean}. */
     static boolean asBoolean(Value value) {
         if (!value.equals(of(true)) && !value.equals(of(false))) {
-            throw typeMismatch(value, "true or false");
+            throw createTypeMismatch(value, "true or false");
         }
         return value.equals(of(true));
     }
@@ -146,10 +146,10 @@ public final class JsonValues {
         if (value instanceof Value.Rec rec && !rec.name().startsWith("$")) {
             return rec;
         }
-        throw typeMismatch(value, "an object");
+        throw createTypeMismatch(value, "an object");
     }
 
-    private static IllegalArgumentException typeMismatch(Value value, String expected) {
+    private static IllegalArgumentException createTypeMismatch(Value value, String expected) {
         return new IllegalArgumentException(KernelFailure.abbreviate(write(value)) + " is not " + expected);
     }
 
@@ -227,7 +227,7 @@ public final class JsonValues {
             case "$map" -> {
                 for (Value pair : asList(content)) {
                     if (!(pair instanceof Value.Seq seq) || seq.items().size() != 2) {
-                        throw typeMismatch(pair, "a key and a value");
+                        throw createTypeMismatch(pair, "a key and a value");
                     }
                 }
                 yield createTagged(tag, asList(content));

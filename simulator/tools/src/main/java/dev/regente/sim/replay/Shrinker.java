@@ -108,7 +108,7 @@ public final class Shrinker {
     }
 
     /** Sets the property that the shrunk run must still violate. If it is null, {@link #chooseProperty} chooses one. */
-    public Shrinker property(String name) {
+    public Shrinker withProperty(String name) {
         property = name;
         return this;
     }
@@ -120,7 +120,7 @@ public final class Shrinker {
     }
 
     /** Sets a listener that receives the progress after every try. */
-    public Shrinker watch(Consumer<Progress> progress) {
+    public Shrinker withProgressListener(Consumer<Progress> progress) {
         listener = progress;
         return this;
     }

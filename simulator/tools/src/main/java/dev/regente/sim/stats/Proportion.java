@@ -21,7 +21,7 @@ public record Proportion(long hits, long of) {
      * Returns the proportion with its 95 % Wilson confidence interval, which is valid even for few trials and for
      * proportions near 0 or 1.
      */
-    public Interval interval() {
+    public Interval confidenceInterval() {
         if (of == 0) {
             return new Interval(Double.NaN, 0, 1);
         }

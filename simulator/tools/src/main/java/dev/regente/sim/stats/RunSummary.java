@@ -54,7 +54,7 @@ public final class RunSummary {
     private record Cell(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
         Interval computeMean() {
             return isShare && sample.size() > 0
-                    ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).interval()
+                    ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).confidenceInterval()
                     : sample.meanInterval();
         }
 

@@ -107,7 +107,7 @@ public final class ViewFiles implements AutoCloseable {
         return runTrace == null ? List.of() : List.of(runTrace);
     }
 
-    /** Writes the outcome of the run, and the page. */
+    /** Finishes the files after the run has ended: appends the outcome to the trace, and writes the HTML page. */
     public void end(ScenarioRun.Outcome outcome) throws IOException {
         if (runTrace != null) {
             runTrace.end(outcome);

@@ -75,7 +75,7 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
         private List<Chart.Point> toChartPoints(ToDoubleFunction<Interval> height) {
             return points.stream()
                     .map(point -> new Chart.Point(
-                            point.event(), height.applyAsDouble(point.failed().interval())))
+                            point.event(), height.applyAsDouble(point.failed().confidenceInterval())))
                     .toList();
         }
     }

@@ -128,7 +128,7 @@ class ExploreKernelsTest {
         assertThat(bounds.get(Bound.CRASHES)).isEqualTo(1);
         assertThat(bounds.get(Bound.RESTARTS)).isEqualTo(1);
         assertThat(bounds.get(Bound.TIMERS)).isEqualTo(-1);
-        assertThat(Bounds.parse(bounds.text())).isEqualTo(bounds);
+        assertThat(Bounds.parse(bounds.toText())).isEqualTo(bounds);
         assertThatThrownBy(() -> Bounds.parse("crashes")).hasMessageContaining("must look like crashes=1");
         assertThatThrownBy(() -> Bounds.parse("krashes=1")).hasMessageContaining("krashes");
         assertThatThrownBy(() -> Bounds.parse("crashes=many")).hasMessageContaining("many");

@@ -63,7 +63,7 @@ class BundledScenariosTest {
         assertThat(BundledScenarios.names()).hasSizeGreaterThan(35).doesNotHaveDuplicates();
         return BundledScenarios.names().stream()
                 .map(name -> DynamicTest.dynamicTest(name, () -> {
-                    assertThat(source(name).summary()).isNotBlank();
+                    assertThat(source(name).readHeaderComment()).isNotBlank();
                     ScenarioRun.Outcome outcome = run(name);
                     assertMeetsExpectations(outcome);
                     assertThat(outcome.events()).isGreaterThan(10);
@@ -131,7 +131,7 @@ class BundledScenariosTest {
     @Test
     void summariesHaveNoCodes() {
         assertThat(BundledScenarios.names())
-                .noneMatch(name -> source(name).summary().matches("[A-Z][0-9]+: .*"));
+                .noneMatch(name -> source(name).readHeaderComment().matches("[A-Z][0-9]+: .*"));
     }
 
     @Test

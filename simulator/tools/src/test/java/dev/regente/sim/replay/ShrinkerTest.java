@@ -32,7 +32,7 @@ class ShrinkerTest {
         return SHRUNK.computeIfAbsent(failing.name(), name -> {
             List<Size> sizes = new ArrayList<>();
             Shrinker.Result result = new Shrinker(failing.system(), failing.file())
-                    .watch(progress -> sizes.add(progress.size()))
+                    .withProgressListener(progress -> sizes.add(progress.size()))
                     .shrink();
             return new Shrunk(result, List.copyOf(sizes));
         });
@@ -126,7 +126,7 @@ class ShrinkerTest {
         assertThatThrownBy(() -> new Shrinker(file).shrink())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("nothing is violated in this run");
-        assertThatThrownBy(() -> new Shrinker(file).property("one-view").shrink())
+        assertThatThrownBy(() -> new Shrinker(file).withProperty("one-view").shrink())
                 .hasMessage("in this run one-view is not broken; no property is");
     }
 
@@ -143,7 +143,7 @@ class ShrinkerTest {
         assertThatThrownBy(() -> new Shrinker(several).shrink())
                 .hasMessage("this run breaks several properties; choose one with --property: one-leader-at-a-time,"
                         + " one-leader-per-term");
-        assertThatThrownBy(() -> new Shrinker(several).property("one-view").shrink())
+        assertThatThrownBy(() -> new Shrinker(several).withProperty("one-view").shrink())
                 .hasMessage("in this run one-view is not broken; broken properties: one-leader-at-a-time,"
                         + " one-leader-per-term");
         RunFile found = RunFile.of(FailingRuns.bundled("a-partition-makes-two-leaders"));

@@ -45,10 +45,10 @@ class StatisticsTest {
 
     @Test
     void wilsonIntervalEqualsKnownValues() {
-        Interval none = new Proportion(0, 20).interval();
+        Interval none = new Proportion(0, 20).confidenceInterval();
         assertThat(none.low()).isZero();
         assertThat(none.high()).isCloseTo(0.1611, within(1e-4));
-        Interval some = new Proportion(8, 10).interval();
+        Interval some = new Proportion(8, 10).confidenceInterval();
         assertThat(some.low()).isCloseTo(0.4902, within(1e-4));
         assertThat(some.high()).isCloseTo(0.9433, within(1e-4));
         assertThatIllegalArgumentException().isThrownBy(() -> new Proportion(3, 2));

@@ -30,7 +30,7 @@ class FailureCurveTest {
         assertThat(curve.critical()).matches("[0-9]+\\.[0-9]{9} .*");
         FailureCurve.Point end = curve.points().get(curve.points().size() - 1);
         assertThat(end.share()).isGreaterThan(curve.points().get(0).share());
-        assertThat(end.failed().interval().low()).isLessThanOrEqualTo(end.share());
+        assertThat(end.failed().confidenceInterval().low()).isLessThanOrEqualTo(end.share());
         assertThat(end.failed().of()).isEqualTo(20);
         assertThat(curve("ACK_IS_NO_PROMISE", 12, 20)).isEqualTo(curve);
         assertThat(curve.toSvg("a lease")).startsWith("<svg").contains("<svg").endsWith("</svg>\n");

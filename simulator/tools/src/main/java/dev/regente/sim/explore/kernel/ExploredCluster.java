@@ -14,7 +14,7 @@ public interface ExploredCluster {
     List<NodeId> nodes();
 
     /** Returns the nodes that are down at the beginning. */
-    default List<NodeId> down() {
+    default List<NodeId> initiallyDownNodes() {
         return List.of();
     }
 
@@ -56,7 +56,7 @@ public interface ExploredCluster {
     }
 
     /** Returns the name of a message's type. */
-    default String type(Object message) {
+    default String messageType(Object message) {
         return message.getClass().getSimpleName();
     }
 

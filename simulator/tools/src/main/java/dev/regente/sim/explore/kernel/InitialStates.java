@@ -24,14 +24,14 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
     SystemState createStartedState() {
         CachedNode[] nodes = new CachedNode[size()];
         for (int node = 0; node < size(); node++) {
-            nodes[node] = model.internNode(node, NodeState.down(0, 0, 0, FIRST_NANOS, Map.of()));
+            nodes[node] = model.internNode(node, NodeState.createDown(0, 0, 0, FIRST_NANOS, Map.of()));
         }
         SystemState state = createState(
                 nodes,
                 InFlightMessages.empty(network),
                 CheckerState.of(cluster.checks().begin()));
         for (int node = 0; node < size(); node++) {
-            if (!cluster.down().contains(cluster.nodes().get(node))) {
+            if (!cluster.initiallyDownNodes().contains(cluster.nodes().get(node))) {
                 state = applyAndSync(state, model.createStartAction(state, node));
             }
         }
@@ -53,7 +53,7 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
                 NodeState here = now.node(node).state;
                 boolean knows = ((here.links() >> peer) & 1) != 0;
                 if (node != peer && here.up() && now.node(peer).state.up() && !knows) {
-                    now = applyAndSync(now, KernelAction.link(node, peer, true));
+                    now = applyAndSync(now, KernelAction.ofLinkChange(node, peer, true));
                 }
             }
         }

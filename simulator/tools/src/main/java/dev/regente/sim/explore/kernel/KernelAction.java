@@ -33,15 +33,15 @@ record KernelAction(
         return new KernelAction(kind, message.to(), message, null, 0, false, null);
     }
 
-    static KernelAction timer(int node, String timer) {
+    static KernelAction ofTimer(int node, String timer) {
         return new KernelAction(Step.Kind.TIMER, node, null, timer, 0, false, null);
     }
 
-    static KernelAction link(int node, int peer, boolean connected) {
+    static KernelAction ofLinkChange(int node, int peer, boolean connected) {
         return new KernelAction(Step.Kind.LINK, node, null, null, peer, connected, null);
     }
 
-    static KernelAction ask(int node, ExploredCluster.Asking asking) {
+    static KernelAction ofRequest(int node, ExploredCluster.Asking asking) {
         return new KernelAction(Step.Kind.ASK, node, null, null, 0, false, asking);
     }
 

@@ -112,7 +112,7 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     Message internMessage(int from, int to, Object content) {
-        String type = cluster.type(content);
+        String type = cluster.messageType(content);
         long hash = Hash.of(from + ">" + to + type + Long.toHexString(StableHash.of(content)));
         return messages.computeIfAbsent(hash, key -> new Message(from, to, content, type, hash));
     }
@@ -201,7 +201,7 @@ public final class KernelModel implements Model<SystemState> {
             }
         }
         if (isWithinLimit(state, Bound.TIMERS)) {
-            here.timers().forEach(timer -> actions.add(KernelAction.timer(node, timer)));
+            here.timers().forEach(timer -> actions.add(KernelAction.ofTimer(node, timer)));
         }
         if (!here.pending().isEmpty()) {
             actions.add(KernelAction.of(Step.Kind.DURABLE, node, 0));
@@ -210,7 +210,7 @@ public final class KernelModel implements Model<SystemState> {
             for (int peer = 0; peer < size; peer++) {
                 boolean connected = ((here.links() >> peer) & 1) != 0;
                 if (peer != node && connected != state.node(peer).state.up()) {
-                    actions.add(KernelAction.link(node, peer, !connected));
+                    actions.add(KernelAction.ofLinkChange(node, peer, !connected));
                 }
             }
         }
@@ -224,7 +224,7 @@ public final class KernelModel implements Model<SystemState> {
                     .applicationRequests
                     .computeIfAbsent(
                             state.application, application -> cluster.asks(application.what(), node, here).stream()
-                                    .map(asking -> KernelAction.ask(node, asking))
+                                    .map(asking -> KernelAction.ofRequest(node, asking))
                                     .toList()));
         }
     }

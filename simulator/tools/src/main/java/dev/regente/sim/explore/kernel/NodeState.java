@@ -46,7 +46,7 @@ public record NodeState(
         durable = Collections.unmodifiableMap(new TreeMap<>(durable));
     }
 
-    static NodeState down(int life, int wipes, int copies, long clock, Map<String, List<Value>> durable) {
+    static NodeState createDown(int life, int wipes, int copies, long clock, Map<String, List<Value>> durable) {
         return new NodeState(false, life, wipes, copies, clock, null, List.of(), durable, List.of(), 0, 0);
     }
 
@@ -68,12 +68,12 @@ public record NodeState(
         for (int i = 0; i < kept; i++) {
             rest = rest.afterOldestWriteSynced(keepsOnlyLast);
         }
-        return down(life, wipes, copies, clock, rest.durable);
+        return createDown(life, wipes, copies, clock, rest.durable);
     }
 
     /** Returns the state after the loss of the process and the disk. */
     NodeState afterDiskLoss() {
-        return down(life, wipes + 1, 0, clock, Map.of());
+        return createDown(life, wipes + 1, 0, clock, Map.of());
     }
 
     /**
@@ -83,7 +83,7 @@ public record NodeState(
     NodeState afterRestoreFromBackup(int records) {
         Map<String, List<Value>> older = new TreeMap<>(durable);
         older.replaceAll((store, all) -> all.subList(0, Math.min(records, all.size())));
-        return down(life, wipes, copies + 1, clock, older);
+        return createDown(life, wipes, copies + 1, clock, older);
     }
 
     /** Returns the state in which the oldest pending write is durable. */

@@ -96,7 +96,7 @@ public final class BreadthFirst<S> {
                         seen.size(),
                         depth,
                         level.size() - visited + next.size(),
-                        estimateMemoryBytes() + seen.bytes());
+                        estimateMemoryBytes() + seen.sizeInBytes());
             }
         }
         return "";

@@ -17,7 +17,7 @@ public record Finding<S>(BrokenProperty violation, S start, List<Step<S>> steps)
     /** An action and one of its outcomes. */
     public record Step<S>(Action action, Model.Outcome<S> outcome) {}
 
-    /** Describes each step. */
+    /** Returns a one-line description of each step, including its random choices. */
     public List<String> words(Model<S> model) {
         List<String> words = new ArrayList<>();
         S state = start;

@@ -69,7 +69,8 @@ public final class RandomWalks<S> {
                 if (stopped.isEmpty()) {
                     stopped = monitor.describeReachedLimit(seen, actions, "actions", model.overheadBytes());
                 }
-                monitor.reportProgressIfDue(actions, seen.size(), longest, 0, model.overheadBytes() + seen.bytes());
+                monitor.reportProgressIfDue(
+                        actions, seen.size(), longest, 0, model.overheadBytes() + seen.sizeInBytes());
             }
         } catch (OutOfMemoryError e) {
             // The search used more memory than estimated. The results so far are still correct.

@@ -42,7 +42,7 @@ final class SearchMonitor {
         if (seen.isFull()) {
             return "the table of states is as large as it can be";
         }
-        return bytes + seen.projectedBytes() > limits.bytes()
+        return bytes + seen.estimatePeakBytes() > limits.bytes()
                 ? "the budget of " + (limits.bytes() >> 20) + " MiB is used up"
                 : "";
     }

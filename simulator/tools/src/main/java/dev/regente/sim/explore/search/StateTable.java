@@ -48,7 +48,7 @@ final class StateTable {
         return size;
     }
 
-    long bytes() {
+    long sizeInBytes() {
         return 16L * hashes.length;
     }
 
@@ -56,8 +56,8 @@ final class StateTable {
      * Returns the approximate memory needed for the next few thousand states. While the table is resized, both the old
      * and the new arrays are in memory.
      */
-    long projectedBytes() {
-        return size > hashes.length / 2 ? 3 * bytes() : bytes();
+    long estimatePeakBytes() {
+        return size > hashes.length / 2 ? 3 * sizeInBytes() : sizeInBytes();
     }
 
     /** Returns true if the table has its maximum size and more than half of its slots are used. */

@@ -62,8 +62,8 @@ final class ScenarioCluster implements ExploredCluster {
         Exclusivity exclusivity = !confirms
                 ? Exclusivity.SELF_DECLARED
                 : scenario.cluster().safety().equals("leased") ? Exclusivity.LEASED : Exclusivity.NOT_PROMISED;
-        this.checks =
-                ExpectationChecks.of(new ElectionStateChecks(exclusivity, goals.always()), goals, nodes(), this::type);
+        this.checks = ExpectationChecks.of(
+                new ElectionStateChecks(exclusivity, goals.always()), goals, nodes(), this::messageType);
     }
 
     private Program createProgram() {
@@ -88,7 +88,7 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     @Override
-    public List<NodeId> down() {
+    public List<NodeId> initiallyDownNodes() {
         return scenario.cluster().down();
     }
 
@@ -131,7 +131,7 @@ final class ScenarioCluster implements ExploredCluster {
     }
 
     @Override
-    public String type(Object message) {
+    public String messageType(Object message) {
         return program.messageType(part, message);
     }
 
