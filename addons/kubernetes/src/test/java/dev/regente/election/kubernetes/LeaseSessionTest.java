@@ -115,7 +115,7 @@ class LeaseSessionTest {
 
     @ParameterizedTest
     @CsvSource({
-        "401, Unauthorized, may have expired, false",
+        "401, Unauthorized, Renew it if it has expired, false",
         "403, User cannot get resource leases, and a RoleBinding, false",
         "403, exceeded quota, raise that ResourceQuota, false",
         "429, slow down, FlowSchema, true",

@@ -73,7 +73,7 @@ class FakeElectionTest {
         election.follow(3);
         assertThat(first.isValid()).isFalse();
         assertThat(election.leadership().term()).isEqualTo(8);
-        assertThatThrownBy(() -> election.lead(8)).hasMessageContaining("larger than 8");
+        assertThatThrownBy(() -> election.lead(8)).hasMessageContaining("larger than the current term 8");
         election.lead(9);
         assertThat(first.isValid()).isFalse();
         assertThat(election.isLeader()).isTrue();
