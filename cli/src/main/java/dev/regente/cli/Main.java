@@ -310,7 +310,15 @@ public final class Main {
     }
 
     private static String describe(Throwable e) {
-        return e.getMessage() == null ? e.getClass().getSimpleName() : toSingleLine(e.getMessage());
+        if (e.getMessage() == null) {
+            return e.getClass().getSimpleName();
+        }
+        // A broken build may also lack the library class that toSingleLine needs. Such a message quotes no input.
+        return isMissingClass(e) || isMissingClass(e.getCause()) ? e.getMessage() : toSingleLine(e.getMessage());
+    }
+
+    private static boolean isMissingClass(Throwable e) {
+        return e instanceof NoClassDefFoundError || e instanceof ClassNotFoundException;
     }
 
     private static String toSingleLine(String message) {

@@ -82,7 +82,7 @@ class SmokeTest {
         };
         try (ProcessCluster nodes = new ProcessCluster(dir, 1, id -> regente(server, "--data", dir.resolve("n1")))) {
             nodes.listener((id, text) -> lines.add(new Line(id, text))).startAll();
-            await("sample data", 0);
+            await("Sample data loaded", 0);
             run(0, "demo\n", regente("sales login --cpf 45678901234 --password-stdin", client));
             run(0, "", regente("sales sell --store martins-1 --amount 123,45 --id " + SALE, client));
             nodes.kill(1);

@@ -158,7 +158,7 @@ public final class QueryCommands {
     }
 
     /** Shows the state of each node and which node it regards as the coordinator. This command needs no login. */
-    @Command(name = "status", description = "Show the state of every node, and which one is the coordinator.")
+    @Command(name = "status", description = "Show the state of each node, and which one coordinates.")
     public static final class Status extends SalesAction {
         @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")
         private boolean check;
