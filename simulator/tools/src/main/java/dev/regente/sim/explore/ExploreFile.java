@@ -81,6 +81,10 @@ public record ExploreFile(
 
     /** Returns the name of the violated property. */
     public String property() {
+        return propertyOf(violation);
+    }
+
+    private static String propertyOf(String violation) {
         return violation.replaceFirst(":.*", "");
     }
 
@@ -130,9 +134,11 @@ public record ExploreFile(
             broken = model.findViolation(step.outcome());
         }
         String now = broken == null ? "none" : broken.toString();
+        // The descriptions are not compared, because another release may word them differently.
+        boolean isSameViolation = taken.size() == steps.size() && propertyOf(now).equals(property());
         return new Replay<>(
                 broken == null ? null : new Finding<>(broken, start, taken),
-                now.equals(violation) ? List.of() : List.of("recorded: " + violation + "; now: " + now));
+                isSameViolation ? List.of() : List.of("recorded: " + violation + "; now: " + now));
     }
 
     private static <S> Finding.Step<S> findStep(Model<S> model, S state, String words) {

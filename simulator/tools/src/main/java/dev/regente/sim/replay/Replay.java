@@ -72,7 +72,7 @@ public final class Replay {
             differences.add(choices.unused() + " of " + file.choices().size() + " recorded choices were not used");
         }
         String violation = RunFile.of(outcome).violation();
-        if (!violation.equals(file.violation())) {
+        if (!withoutDescription(violation).equals(withoutDescription(file.violation()))) {
             differences.add("recorded: " + file.violation() + "; now: " + violation);
         }
         if (!outcome.fingerprint().equals(file.fingerprint())) {
@@ -84,6 +84,14 @@ public final class Replay {
             differences.add(describeLikelyCause(file));
         }
         return new Result(outcome, List.copyOf(differences));
+    }
+
+    /**
+     * Reduces a violation line to its property, time and node. The description after them is left out, because another
+     * release may word it differently. A failed expectation has no description, and stays whole.
+     */
+    private static String withoutDescription(String violation) {
+        return violation.replaceFirst("^(.+? at [0-9.]+ s(?: on \\S+)?): .*", "$1");
     }
 
     /** Returns the possible reasons why a replay of this file diverged, the most likely first. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs that a release recorded replay to the last event. Those of 0.1.0 are only read ({@code ReleasedFilesTest}): its kernels differ. */
@@ -30,6 +31,24 @@ class ReleasedRunsTest {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
             RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
             assertThat(Replay.of(recorded, line -> {}).differences()).isEmpty();
+        }
+    }
+
+    /** A later release may describe a violation in other words. */
+    @ParameterizedTest
+    @CsvSource({
+        "must always hold, in other words, true",
+        "at 1.199000000 s:, at 1.200000000 s:, false",
+        "violation not agreed-leader, violation another-property, false"
+    })
+    void replayComparesThePropertyAndTimeButNotTheWordingOfAViolation(String recorded, String edited, boolean isEqual)
+            throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("/released/0.5/list-ring-101.run")) {
+            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+            RunFile file = RunFile.parse(text.replace(recorded, edited));
+
+            assertThat(text).contains(recorded);
+            assertThat(Replay.of(file, line -> {}).differences().isEmpty()).isEqualTo(isEqual);
         }
     }
 }
