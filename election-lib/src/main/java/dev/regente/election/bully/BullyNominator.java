@@ -18,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as
- * a nominator: the highest live node campaigns, and tells lower ones not to.
+ * a nominator, which chooses the next candidate: the highest live node campaigns, and tells lower ones not to.
  *
  * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a
  * pre-vote: a node asks others to wait only if a majority would vote for it. And a higher node answers {@link Alive}
@@ -107,8 +107,8 @@ public final class BullyNominator implements Nominator {
     /**
      * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own
      * pre-vote before it answers. If this node campaigned earlier, the two would ask for the same term and could defeat
-     * each other again and again. Without {@code staggers} the deadline is that of release 0.5.0, so that its recorded
-     * runs replay.
+     * each other again and again. If the setting {@code staggers} is off, the deadline is that of release 0.5.0, so
+     * that its recorded runs replay.
      */
     private long okDeadlineNanos() {
         boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();

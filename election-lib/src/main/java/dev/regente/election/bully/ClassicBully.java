@@ -18,8 +18,9 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.List;
 
 /**
- * Level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982), for comparison. A node
- * that finds no higher one alive leads at once; a node that starts, or hears a lower coordinator, holds an election.
+ * Implements the safety level {@code classic}: the Bully algorithm as courses teach it (after H. Garcia-Molina, 1982),
+ * for comparison. A node that finds no higher one alive leads at once; a node that starts, or hears a lower
+ * coordinator, holds an election.
  */
 public final class ClassicBully extends ClassicKernel {
     private static final String ANSWER = "ANSWER";

@@ -22,8 +22,8 @@ import java.util.TreeSet;
  * <p>A node with an empty disk cannot know how an earlier disk voted under its id. It therefore follows the leader, but
  * neither votes nor acknowledges heartbeats, until it is <i>admitted</i>. That happens when a majority of the nodes is
  * new, so that they form a new cluster; when all other voters confirm that they never knew another disk for this node;
- * or when an operator has requested a replacement, and every other voter whose disk is not lost too has sent its
- * record.
+ * or when an operator has requested a replacement, and every other voter whose disk is not lost too has sent its record
+ * of votes.
  *
  * <p>A disk that was restored from an older copy (a <i>returned</i> disk) may lack votes in the same way, and so may a
  * running node after a clone of it has taken part. Both go through the replacement without an operator, because the
@@ -37,8 +37,8 @@ final class Admission {
     /** Is notified when this node or a peer gains or loses its right to vote. */
     interface Listener {
         /**
-         * Called when this disk may vote from now on. Other nodes may have promised terms up to {@code promisedTerm}; 0
-         * if none has.
+         * Called when this disk may vote from now on. {@code promisedTerm} is the highest term in which other nodes may
+         * have voted, or 0 if none has voted.
          */
         void admitted(long promisedTerm);
 
@@ -64,8 +64,8 @@ final class Admission {
     /** The voters among {@link #knowThisDisk} that were new themselves. */
     private final TreeSet<NodeId> alsoNew = new TreeSet<>();
     /**
-     * The nodes that formed the cluster together with this new one, and their identities. To them it still counts as
-     * new.
+     * The nodes that formed the cluster together with this new one, and their identities. This node keeps telling them
+     * that it is new.
      */
     private final TreeMap<NodeId, Long> founders = new TreeMap<>();
     /** The voters that know another disk under this node's id. */
@@ -155,7 +155,7 @@ final class Admission {
                 + " knew another one";
     }
 
-    /** Suspends voting because of this disk problem. An empty string resumes it. */
+    /** Suspends voting because of {@code problem}. An empty string resumes voting. */
     void setDiskProblem(String problem) {
         diskProblem = problem;
     }
@@ -190,7 +190,8 @@ final class Admission {
 
     /** Continues a replacement with the members that this node has just learned of. */
     void onMembersChanged() {
-        // The two flags differ when an observer with a replaced or restored disk turns out to be a voter.
+        // The field and the stored flag differ when an observer with a replaced or restored disk turns out to be a
+        // voter.
         if (isNonVoting() && replacing != voter.record().disk().replacing()) {
             replace(forced);
         }
@@ -386,7 +387,7 @@ final class Admission {
 
     /**
      * Handles a refusal if it says that another process has used this disk, even during a replacement. Returns whether
-     * it did.
+     * the refusal was handled.
      */
     boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
         // A peer of release 0.5.0 or earlier sends no boot number.

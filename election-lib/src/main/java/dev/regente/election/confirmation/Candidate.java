@@ -13,7 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Runs a campaign: collects the votes of a majority for a nominee, or for a leader that needs a higher term (R12).
+ * Runs a campaign: collects the votes of a majority for this node, either to elect it or, if it already leads, to give
+ * it a higher term (R12).
  *
  * <p>A voter that still supports the previous leader has a <i>barrier</i> (see {@link Voter}). A barrier, here or at
  * another voter, only delays a vote, so the campaign waits for it to end instead of failing.
@@ -21,7 +22,7 @@ import java.util.TreeSet;
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
 final class Candidate {
-    /** The timer that ends the campaign, or the wait for acknowledgements after it. */
+    /** The timer that ends the campaign, or the wait for acknowledgements after a won campaign. */
     static final String DEADLINE = "CAMPAIGN";
     /** The timer for the next VOTE to voters that have not answered, or whose barrier has ended. */
     static final String VOTE_AGAIN = "VOTE-AGAIN";
@@ -166,8 +167,8 @@ final class Candidate {
     }
 
     /**
-     * Returns the voters that granted their vote, this node included. Only those whose identity is on disk may be
-     * counted (R13).
+     * Returns the voters that granted their vote, this node included. A vote may be counted only once this node has
+     * stored the voter's identity on disk (R13).
      */
     Collection<NodeId> grantedBy() {
         return grantedBy;
@@ -250,7 +251,7 @@ final class Candidate {
         release = saveOrRestoreRelease(state, release);
     }
 
-    /** Saves or restores a release, or null, as two fields. */
+    /** Saves or restores a leader's resignation ({@code release}, which may be null) as two fields. */
     static Release saveOrRestoreRelease(StateFields state, Release release) {
         NodeId leader = state.node("releaseLeader", release == null ? null : release.leader());
         long leadTerm = state.number("releaseTerm", release == null ? 0 : release.term());

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param staleBy the node that has shown that this node's data directory (its <i>disk</i>) is outdated; null if none
  *     has
- * @param earlierDisks the identities of the disks that belong to the cluster from before a restore
+ * @param earlierDisks the identities of the disks that belong to the cluster as it was before it was restored from a
+ *     backup
  */
 public record Conflicts(@Nullable NodeId staleBy, List<Long> earlierDisks) {
     static final Conflicts NONE = new Conflicts(null, List.of());

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * The node follows a leader until it suspects that the leader has failed. Its {@link Nominator} then finds the next
  * candidate, which needs the votes and acknowledgements of a majority.
  *
- * <p>This class only dispatches events. A <i>disk</i> is a node's data directory. The package description lists the
- * classes that handle them.
+ * <p>This class only dispatches events. The package description lists the classes that handle the events. A <i>disk</i>
+ * is a node's data directory.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -116,7 +116,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return roles.leader.token();
     }
 
-    /** Returns whether this node leads at this moment of its own clock (rule R6). */
+    /** Returns whether this node leads at {@code nowNanos} on its own clock (rule R6). */
     public boolean isLeader(long nowNanos) {
         return roles.leader.isLeader(nowNanos);
     }
@@ -157,8 +157,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Returns the identity of the disk of this peer whose messages are accepted here (R13); 0 if none is known yet, or
-     * if this node or the peer does not vote.
+     * Returns the identity of the disk from which this node accepts messages of {@code peer} (R13); 0 if none is known
+     * yet, or if this node or the peer does not vote.
      */
     public long knownIdentity(NodeId peer) {
         Long known = node.votes() && node.roster().votes(peer) ? peers.findIdentity(peer) : null;
@@ -178,12 +178,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return roles.members.findAwaitedVoters();
     }
 
-    /** Returns whether this voter has acknowledged this leader within the timeout. */
+    /** Returns whether {@code peer} has acknowledged a heartbeat of this node within the timeout. */
     public boolean isAcknowledgedBy(NodeId peer, long nowNanos) {
         return roles.leader.hasRecentAck(peer, nowNanos);
     }
 
-    /** Returns the identity of the disk that is known under this id, also of a node without a vote; 0 if none is. */
+    /** Returns the identity of the known disk of {@code peer}, even if that peer has no vote; 0 if no disk is known. */
     public long knownDisk(NodeId peer) {
         return voter.record().disk().peers().findIdentity(peer);
     }
@@ -194,7 +194,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     }
 
     /**
-     * Returns whether this peer is ignored because the membership histories conflict (R15), or because a clone has
+     * Returns whether {@code peer} is ignored because the membership histories conflict (R15), or because a clone has
      * superseded its process (R13). Other kernels on this node must then not exchange messages with it either.
      */
     public boolean ignores(NodeId peer) {

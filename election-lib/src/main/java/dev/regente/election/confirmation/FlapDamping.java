@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * restarting and forgetting its history.
  *
  * <p>A leadership shorter than half the hold-down (the time that a node must follow before it may take over) doubles
- * its holder's wait, up to sixteen-fold. One doubling is undone by a longer leadership, or when sixteen such waits pass
- * without a short one.
+ * the time that the same node must wait before its next takeover, up to sixteen-fold. One doubling is undone by a
+ * longer leadership, or when sixteen times the current wait passes without another short leadership.
  */
 final class FlapDamping {
     private static final int MAX_DOUBLINGS = 4;

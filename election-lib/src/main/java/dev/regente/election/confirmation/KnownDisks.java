@@ -8,8 +8,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * An immutable map from other nodes to the identities of their data directories (<i>disks</i>), as first seen. It also
- * caches its serialized form, because the whole map is written whenever a node is added.
+ * An immutable map from other nodes to the identities of their data directories (<i>disks</i>), as they were first
+ * seen. The map also caches its serialized form, because the whole map is written whenever a node is added.
  */
 public final class KnownDisks {
     static final KnownDisks NONE = new KnownDisks(List.of(), new long[0], new long[0]);

@@ -18,8 +18,9 @@ import java.util.TreeSet;
  * The state of this node as a leader: it wins a term, becomes active when a majority acknowledges a heartbeat (R3), and
  * holds a lease (R4) until the leadership ends.
  *
- * <p>The <i>lead term</i> is the newest term that this process has won. Winning a newer term permanently ends the older
- * one, although a lease that was already granted stays valid until it expires (R3, R12).
+ * <p>The <i>lead term</i> is the newest term that this process has won. Once a term is active, its number is the
+ * leader's fencing <i>token</i>. Winning a newer term permanently ends the older one, although a lease that was already
+ * granted stays valid until it expires (R3, R12).
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */
@@ -94,7 +95,7 @@ final class Leader {
         return leadTerm > 0 && !ended;
     }
 
-    /** Returns whether this node leads at this moment, computed by each call (rule R6). */
+    /** Returns whether this node leads at {@code nowNanos}. Each call compares that time with the lease (rule R6). */
     boolean isLeader(long nowNanos) {
         return token > 0 && (nowNanos - leadEndNanos < 0 || !node.enforces(Rule.COMPUTED_ANSWER));
     }
@@ -134,7 +135,7 @@ final class Leader {
         sendHeartbeats();
     }
 
-    /** Sends a heartbeat with a stamp to all nodes, and acknowledges it as a voter. */
+    /** Sends a timestamped heartbeat to all nodes. This node, as a voter, acknowledges the heartbeat too. */
     void sendHeartbeats() {
         long stamp = node.now();
         node.sendToAll(new Heartbeat(leadTerm, stamp, token == leadTerm, release));
@@ -197,7 +198,7 @@ final class Leader {
         return true;
     }
 
-    /** Returns whether this voter answered within the timeout. */
+    /** Returns whether the voter {@code id} has acknowledged a heartbeat within the timeout. */
     boolean hasRecentAck(NodeId id) {
         return hasRecentAck(id, node.now());
     }
@@ -207,14 +208,14 @@ final class Leader {
         return stamp != null && nowNanos - stamp < node.settings().timeoutNanos();
     }
 
-    /** Returns whether this voter has acknowledged the last won term. */
+    /** Returns whether the voter {@code id} has acknowledged the last won term. */
     boolean hasAck(NodeId id) {
         return acks.containsKey(id);
     }
 
     /**
-     * Returns how long this voter has acknowledged heartbeats without an interruption as long as the timeout; 0 if it
-     * is silent now.
+     * Returns how long the voter {@code id} has acknowledged heartbeats without an interruption as long as the timeout;
+     * 0 if it is silent now.
      */
     long followingNanos(NodeId id) {
         return hasRecentAck(id) ? node.now() - followingSince.getOrDefault(id, node.now()) : 0;
@@ -326,7 +327,10 @@ final class Leader {
         return node.otherVoters().size() + 1 - votersInHigherTerm.size() >= node.quorum();
     }
 
-    /** Returns whether a majority could still acknowledge this term if only these other nodes can be reached. */
+    /**
+     * Returns whether a majority could still acknowledge this term if only the nodes in {@code reachable} can be
+     * reached.
+     */
     boolean canReachQuorumAmong(Set<NodeId> reachable) {
         long others = node.otherVoters().stream()
                 .filter(id -> reachable.contains(id) && !votersInHigherTerm.contains(id))

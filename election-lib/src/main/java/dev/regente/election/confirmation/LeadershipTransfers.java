@@ -62,8 +62,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Transfers the leadership to the best follower, unless there is none or another transfer is waiting for the
-     * application's consent.
+     * Transfers the leadership to the highest-ranked eligible follower, unless there is none or another transfer is
+     * waiting for the application's consent.
      */
     void offerToBestFollower() {
         NodeId target = findBestFollower();
@@ -121,8 +121,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Transfers the leadership to the requested node, or to the best follower if null, as the application has requested
-     * or allowed.
+     * Performs a transfer that the application has requested or allowed. The target is {@code requested}, or the
+     * highest-ranked eligible follower if {@code requested} is null.
      */
     void handOffOnRequest(NodeId requested) {
         leader.setHandOffTarget(null);
@@ -153,8 +153,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Gives up the leadership because this node closes. The best follower is told first, before the others learn of the
-     * end: it can campaign at once, without a pre-vote.
+     * Gives up the leadership because this node closes. The highest-ranked eligible follower is told before the other
+     * nodes, so that it can campaign at once, without a pre-vote.
      */
     void close() {
         leader.setHandOffTarget(null);

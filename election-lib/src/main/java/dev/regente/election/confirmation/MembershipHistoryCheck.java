@@ -88,15 +88,16 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Forgets the verdict on a peer when its connection opens or closes, because the next one may lead to another disk.
+     * Forgets the verdict on a peer when its connection opens or closes, because the peer may have another disk when it
+     * next connects.
      */
     void forget(NodeId peer) {
         ignored.remove(peer);
     }
 
     /**
-     * Returns whether this node may adopt the configuration in this message. It may not if either node knows the other
-     * by a different disk.
+     * Returns whether this node may adopt the configuration in {@code message}. That is forbidden if either node
+     * remembers a different disk for the other.
      */
     boolean mayAdopt(NodeId from, ElectionMessage message) {
         Long known = peers.findIdentity(from);

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Writes a voter's record, and holds back the messages and steps of this kernel that depend on it. They follow in their
- * order as soon as the write is durable.
+ * Writes a voter's record of votes to disk, and holds back the messages and follow-up actions (<i>steps</i>) of the
+ * election kernel that depend on the write. They are released in order as soon as the write is durable.
  */
 final class Outbox {
 
@@ -29,9 +29,9 @@ final class Outbox {
         VOTES,
         /** The leader acknowledges its own heartbeat. */
         OWN_ACK,
-        /** This disk has replaced a lost one. */
+        /** This node's data directory has replaced a lost one. */
         REPLACED,
-        /** This disk, which was restored from a copy, may vote again. */
+        /** This node, whose data directory was restored from a copy, may vote again. */
         UP_TO_DATE
     }
 
@@ -65,7 +65,10 @@ final class Outbox {
         this.node = node;
     }
 
-    /** Writes the record, and performs {@code next} when the write is durable. Returns the ticket of the write. */
+    /**
+     * Writes the record, and performs {@code next} when the write is durable. Returns the sequence number
+     * (<i>ticket</i>) of the write.
+     */
     long write(TermRecord record, Next next) {
         lastTicket = node.host().persist(TermRecord.STORE, record.toValue());
         waiting.add(new Waiting(lastTicket, next));
@@ -95,7 +98,10 @@ final class Outbox {
         return ready.poll();
     }
 
-    /** Sends the messages that waited for this write, and returns the steps that the kernel has to perform. */
+    /**
+     * Sends the messages that waited for the write {@code ticket}, and returns the steps that the kernel has to
+     * perform.
+     */
     List<Next> onDurable(long ticket) {
         durableTicket = Math.max(durableTicket, ticket);
         List<Next> steps = new ArrayList<>();

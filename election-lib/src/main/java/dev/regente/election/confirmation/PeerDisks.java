@@ -39,7 +39,8 @@ record PeerDisks(
             handleReturnedDisk(from, boot);
         }
         long lease = voter.record().leaseNanos();
-        // A restored record lacks its newest votes, but their terms are less than LEAP above the one that it has.
+        // If this node's own disk was restored, it may lack the newest votes. Their terms are less than LEAP above the
+        // stored term.
         long promised = voter.promisedTerm() + (admission.isReturned() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
     }

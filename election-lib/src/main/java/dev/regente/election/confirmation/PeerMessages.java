@@ -26,7 +26,8 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * Receives messages of other nodes: checks the sender of each, and passes it to the part that handles it.
+ * Receives messages of other nodes: checks the sender of each, and passes the message to the component that is
+ * responsible for its type.
  *
  * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
  */

@@ -44,7 +44,7 @@ final class PeerProcesses {
     /** For each peer, the process that was the newest one before that. */
     private final TreeMap<NodeId, PeerProcess> previous = new TreeMap<>();
 
-    /** For each peer, the last session whose request as a restored disk this node has answered. */
+    /** For each peer, the last session in which this node has answered a request to vote again after a restore. */
     private final TreeMap<NodeId, Long> answered = new TreeMap<>();
 
     /** The peers whose last message on the present connection came from a superseded process. */
@@ -69,7 +69,7 @@ final class PeerProcesses {
         }
     }
 
-    /** Returns whether the host has reported a session for this peer. */
+    /** Returns whether the host has reported a session for {@code peer}. */
     boolean hasSession(NodeId peer) {
         return sessions.containsKey(peer);
     }
@@ -79,8 +79,8 @@ final class PeerProcesses {
     }
 
     /**
-     * Returns whether the sender is the newest process of its disk. If it is not, tells it which boot number it must
-     * exceed.
+     * Returns whether the sender is the newest process of its disk. Otherwise, tells the sender which boot number it
+     * must exceed.
      */
     boolean checkAndAccept(NodeId from, ElectionMessage message) {
         Long session = sessions.get(from);

@@ -42,12 +42,12 @@ final class Peers {
         this.processes = new PeerProcesses(node, voter);
     }
 
-    /** Returns the newest boot number that was received from this peer, 0 if none was. */
+    /** Returns the newest boot number that was received from {@code peer}, 0 if none was. */
     int boot(NodeId peer) {
         return boots.getOrDefault(peer, 0);
     }
 
-    /** Returns the identity of the disk that is known under this id, or null. */
+    /** Returns the identity of the known disk of {@code peer}, or null. */
     Long findIdentity(NodeId peer) {
         KnownDisks known = voter.record().disk().peers();
         return known.has(peer) ? known.findIdentity(peer) : null;
@@ -76,13 +76,13 @@ final class Peers {
         return true;
     }
 
-    /** Returns whether a message of the disk that is known under this id has arrived within the timeout. */
+    /** Returns whether a message from the known disk of node {@code id} has arrived within the timeout. */
     boolean hasRecentMessage(NodeId id) {
         Long heard = lastHeardNanos.get(id);
         return heard != null && node.now() - heard < node.settings().timeoutNanos();
     }
 
-    /** Accepts another disk in the place of the one that is known under this id. */
+    /** Accepts the disk {@code identity} in place of the known disk of node {@code id}. */
     void replace(NodeId id, long identity) {
         boots.remove(id);
         lastHeardNanos.remove(id);
@@ -90,8 +90,8 @@ final class Peers {
     }
 
     /**
-     * Returns whether this message is from the known disk but an earlier boot. It was either delayed, or the disk was
-     * restored.
+     * Returns whether {@code message} is from the known disk but an earlier boot. Then either the message was delayed,
+     * or the disk was restored.
      */
     boolean isOfEarlierBoot(NodeId from, ElectionMessage message) {
         Long known = findIdentity(from);
@@ -110,8 +110,8 @@ final class Peers {
     }
 
     /**
-     * Returns whether votes and acknowledgements of this node may be counted: it is a voter, and its identity is on
-     * disk (R13).
+     * Returns whether votes and acknowledgements of node {@code id} may be counted: it is a voter, and its identity is
+     * on disk (R13).
      */
     boolean isCountable(NodeId id) {
         return id.equals(node.self())

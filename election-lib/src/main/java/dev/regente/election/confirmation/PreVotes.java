@@ -32,7 +32,7 @@ final class PreVotes {
     }
 
     void answer(NodeId from, int boot, PreCheck preVote, boolean wouldAgree) {
-        // A probe only tests the connection, so any answer will do.
+        // A negative round marks a probe, which only tests the connection, so any answer will do.
         boolean probe = preVote.round() < 0;
         if (!wouldAgree && !probe) {
             refused.put(from, new Asked(boot, preVote.round()));
@@ -60,7 +60,7 @@ final class PreVotes {
         refused.clear();
     }
 
-    /** Forgets the refused nodes, because there is a leader: they hear it too, or ask again. */
+    /** Forgets the refused nodes, because there is a leader: they will receive its heartbeats too, or ask again. */
     void clear() {
         refused.clear();
     }

@@ -30,7 +30,7 @@ final class Reconfiguration {
     private final Leader leader;
     private final Consumer<NodeId> greet;
 
-    /** The ticket of the pending write of the current configuration; 0 once it is durable. */
+    /** The sequence number (ticket) of the pending write of the current configuration; 0 once it is durable. */
     private long ticket;
     /** The voters that have acknowledged this leader, in its present term, with the present configuration. */
     private final TreeSet<NodeId> storedBy = new TreeSet<>();
@@ -38,7 +38,8 @@ final class Reconfiguration {
     /**
      * Creates the component, which starts with the members of the settings.
      *
-     * @param greet asks a new member for its greeting, because that was ignored while the node was not a member
+     * @param greet asks a new member to repeat its first message (its greeting), which was ignored while it was not a
+     *     member
      */
     Reconfiguration(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
         this.node = node;
@@ -48,7 +49,7 @@ final class Reconfiguration {
         this.greet = greet;
     }
 
-    /** Returns the present configuration; null for that of the settings. */
+    /** Returns the present configuration; null if the members are still those in the settings. */
     @Nullable
     Configuration current() {
         return voter.record().configuration();
@@ -110,7 +111,7 @@ final class Reconfiguration {
     }
 
     /**
-     * Returns whether to adopt this configuration: it must be newer, and this node must not be leading under its
+     * Returns whether to adopt {@code other}: it must be newer, and this node must not be leading under its
      * current one.
      */
     boolean shouldAdopt(Configuration other) {

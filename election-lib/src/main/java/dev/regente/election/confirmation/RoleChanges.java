@@ -350,7 +350,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Returns the highest term in which this voter has voted for this node, as far as it still counts; 0 if none. */
+    /** Returns the highest term in which {@code voterId} has given this node a vote that still counts; 0 if none. */
     long findTermPromisedBy(NodeId voterId) {
         return Math.max(
                 candidate.grantedBy().contains(voterId) ? candidate.term() : 0,
@@ -434,8 +434,8 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * Steps down if too many voters have voted in a higher term than the lead term, else renews it with the next
-     * heartbeat (rule R12).
+     * Steps down if too many voters have voted in a higher term than this node has won; otherwise renews the term with
+     * the next heartbeat (rule R12).
      */
     void handleVoterInHigherTerm(NodeId voterId) {
         if (!node.enforces(Rule.RENEW_FOR_STRAGGLERS) || candidate.term() > 0) {

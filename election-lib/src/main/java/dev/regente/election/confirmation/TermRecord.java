@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
  * @param leaseNanos the longest barrier that may still be in force when this voter restarts (rule R5)
  * @param disk the disk that holds the record
- * @param configuration the newest configuration (rule R14); null for that of the settings
+ * @param configuration the newest configuration (rule R14); null if the members are still those in the settings
  * @param conflicts the conflicts with other nodes' membership histories (rule R15)
  */
 public record TermRecord(
@@ -155,14 +155,17 @@ public record TermRecord(
         return new TermRecord(term, leader, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
-    /** Adds the acknowledgement of a leader, but no vote: only if the rule {@code ACK_RAISES_PROMISE} is off. */
+    /**
+     * Adds the acknowledgement of a leader, but no vote: this is used only if the rule {@code ACK_RAISES_PROMISE} is
+     * off.
+     */
     TermRecord withAckOnly(long term, NodeId leader, long barrierNanos) {
         return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
     /**
-     * Admits a new disk in the place of a lost one. It votes in no term up to the highest that the others have
-     * promised.
+     * Admits a new disk in the place of a lost one. The new disk votes only in terms above {@code term}, the highest in
+     * which other nodes have voted.
      */
     TermRecord asReplacementOfLostDisk(long term, long barrierNanos) {
         // A replacement disk belongs to the cluster that has accepted it, so earlier conflicts no longer apply.

@@ -129,7 +129,8 @@ final class Voter {
     }
 
     /**
-     * Returns how long a barrier bars the given node; 0 if this rule is off, except in the quarantine after a restart.
+     * Returns how long a barrier bars the given node; 0 if {@code rule} is off, except in the quarantine after a
+     * restart.
      */
     private long barredNanos(NodeId who, Rule rule) {
         return barrierTerm == 0 || node.enforces(rule) ? barredNanos(who) : 0;
@@ -151,7 +152,8 @@ final class Voter {
     }
 
     /**
-     * Ends the barrier if the release has exactly its leader and term, and there is no vote in a higher term (rule R8).
+     * Ends the barrier if {@code release}, a leader's resignation, names exactly the barrier's leader and term, and
+     * there is no vote in a higher term (rule R8).
      */
     void applyRelease(Release release) {
         if (release == null
@@ -348,7 +350,7 @@ final class Voter {
         outbox.write(record, Next.step(kind, 0, 0));
     }
 
-    /** Stores the identity of a peer. Returns the ticket of the write. */
+    /** Stores the identity of a peer. Returns the sequence number (ticket) of the write. */
     long storeIdentity(NodeId peer, long identity) {
         return write(record.disk().withPeer(peer, identity, 0));
     }

@@ -61,7 +61,7 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /**
-     * Returns whether this failure means that a connection was refused because it is in a transaction of the caller.
+     * Returns whether {@code failure} means that a connection was refused because it is in a transaction of the caller.
      */
     public static boolean isCallersTransaction(Throwable failure) {
         return failure instanceof SQLException e && Dialect.ACTIVE_TRANSACTION.equals(e.getSQLState());

@@ -56,7 +56,10 @@ public enum Dialect {
         return mark + name.replace(mark, mark + mark) + mark;
     }
 
-    /** Returns the schemas in which this connection looks for an unqualified name. It creates tables in the first. */
+    /**
+     * Returns the schemas in which {@code connection} looks for an unqualified name. New tables are created in the
+     * first schema.
+     */
     List<String> querySearchPath(Connection connection) throws SQLException {
         if (this == POSTGRESQL) {
             return Sql.query(connection, "SELECT unnest(current_schemas(false))", row -> row.getString(1));
@@ -67,7 +70,7 @@ public enum Dialect {
         return name == null || name.isEmpty() ? List.of() : List.of(name);
     }
 
-    /** Returns the schemas that have a table of this name, as far as the database tells. */
+    /** Returns the schemas that have a table named {@code table}; empty if the database cannot list its tables. */
     List<String> findSchemasWithTable(Connection connection, String table) {
         String sql = this == POSTGRESQL
                 ? "SELECT schemaname FROM pg_catalog.pg_tables WHERE tablename = LOWER(?)"

@@ -47,8 +47,8 @@ public final class IdleLimit {
     /**
      * Sets the timeout on MySQL or MariaDB, and returns the cleanup. Their settings outlast the transaction, and
      * Hibernate may return a connection to its pool as part of the commit. So they are restored through the driver's
-     * own connection if necessary. By then the next borrower may have set a limit too; the session therefore keeps the
-     * application's values itself, and any order of these statements restores them.
+     * own connection if necessary. By then the next borrower may have set a limit too; the application's original
+     * values are therefore kept in session variables, so that they are restored in whatever order the cleanups run.
      */
     private static Runnable setInSession(Connection connection, long seconds) throws SQLException {
         List<String> settings = Dialect.isMariaDb(connection) ? MARIADB_SETTINGS : MYSQL_SETTINGS;

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param schema the schema that the application has set; null to use the connection's schema
  * @param alternatives schemas whose table is used if the connection's own schema has no such table
  * @param creates whether a missing table is created
- * @param isPerTenant whether each schema that a connection may have has its own table
+ * @param isPerTenant whether each tenant's schema has its own table
  */
 public record TablePlace(@Nullable String schema, List<String> alternatives, boolean creates, boolean isPerTenant) {
     /** The default settings: tables are in the connection's schema, and are created if they are missing. */
@@ -30,7 +30,7 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
         return table;
     }
 
-    /** Returns a copy with this schema. */
+    /** Returns a copy that uses the schema {@code name}. */
     public TablePlace inSchema(String name) {
         if (!name.matches(IDENTIFIER)) {
             throw new IllegalArgumentException(
@@ -52,7 +52,7 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
         return new TablePlace(schema, alternatives, false, isPerTenant);
     }
 
-    /** Returns a copy that uses a separate table in each schema that a connection may have. */
+    /** Returns a copy that uses a separate table in each tenant's schema. */
     public TablePlace perTenant() {
         return new TablePlace(schema, alternatives, creates, true);
     }

@@ -29,7 +29,7 @@ public final class Tables {
     /** Makes the statement that creates a table. */
     @FunctionalInterface
     public interface Definition {
-        /** Returns the statement for a table of this name. */
+        /** Returns the statement that creates the table {@code name}. */
         String of(String name, Dialect dialect);
     }
 
@@ -81,7 +81,7 @@ public final class Tables {
     }
 
     /**
-     * Returns the tables in the database to which this connection leads. The {@code DataSource} may route other
+     * Returns the tables in the database to which {@code connection} leads. The {@code DataSource} may route other
      * connections to other databases.
      */
     public static TenantTables of(DataSource database, Connection connection, TablePlace place) throws SQLException {

@@ -28,8 +28,8 @@ public final class TenantTables {
     TenantTables() {}
 
     /**
-     * Returns a cached table, or null if it has not been looked up. Warns once if this connection's schema differs from
-     * that of the first connection.
+     * Returns a cached table, or null if it has not been looked up. Warns once if the schema of {@code connection}
+     * differs from that of the first connection.
      */
     public @Nullable Table findCached(Connection connection, String name) throws SQLException {
         Table known = found.get(name);

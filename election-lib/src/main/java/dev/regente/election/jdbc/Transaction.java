@@ -40,11 +40,11 @@ public final class Transaction {
             return null;
         }
 
-        /** Writes or locks a row, or throws so that the work does not begin. */
+        /** Makes the claim by writing or locking a row, or throws so that the work does not begin. */
         void make(Connection connection) throws SQLException;
 
         /**
-         * Returns whether the claim is still in force. Asked before the commit, on databases that cannot identify a
+         * Returns whether the claim is still in force. Called before the commit, on databases that cannot identify a
          * transaction.
          */
         boolean holds(Connection connection) throws SQLException;

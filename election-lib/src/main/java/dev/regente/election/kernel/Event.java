@@ -50,7 +50,10 @@ public sealed interface Event<M> {
         }
     }
 
-    /** The write with this ticket failed; whether it is on disk is unknown, and the store takes no more writes. */
+    /**
+     * The write identified by {@code ticket} failed; whether it is on disk is unknown, and the store takes no more
+     * writes.
+     */
     record PersistFailed<M>(long ticket, String reason) implements Event<M> {
         @Override
         public void dispatch(Handler<M> handler, Host<M> host) {
@@ -59,8 +62,8 @@ public sealed interface Event<M> {
     }
 
     /**
-     * A connection with this peer was opened. This is a hint that the peer is alive, but no proof that messages arrive
-     * in both directions.
+     * A connection with {@code peer} was opened. This is a hint that the peer is alive, but no proof that messages
+     * arrive in both directions.
      */
     record LinkUp<M>(NodeId peer) implements Event<M> {
         @Override
@@ -70,7 +73,7 @@ public sealed interface Event<M> {
     }
 
     /**
-     * The connection with this peer was closed or reset. This is only a hint, and never proof that the peer is dead.
+     * The connection with {@code peer} was closed or reset. This is only a hint, and never proof that the peer is dead.
      */
     record LinkDown<M>(NodeId peer) implements Event<M> {
         @Override

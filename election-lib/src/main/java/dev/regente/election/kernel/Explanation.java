@@ -17,19 +17,20 @@ public record Explanation(String key, List<Detail> details) {
     public static final String NOT_STARTED = "not-started";
     /** The key of an election that was stopped or closed, or whose node has failed. */
     public static final String STOPPED = "stopped";
-    /** The key of a node that has left the election because its disk cannot be written. */
+    /** The key that says that a node has left the election because its disk cannot be written. */
     public static final String HALTED = "halted";
-    /** The key of a node whose event loop has not answered within a second. */
+    /** The key that says that a node's event loop has not answered within a second. */
     public static final String DOES_NOT_ANSWER = "does-not-answer";
     /**
-     * The key of a node whose application has missed a change of the leadership, because a callback does not return.
+     * The key that says that a node's application has missed a change of the leadership, because a callback does not
+     * return.
      */
     public static final String CALLBACK_STUCK = "callback-stuck";
     /** The key of an election that runs, and knows no leader. */
     public static final String NO_LEADER = "no-leader";
     /**
-     * The key of the event that a voter may not vote. In the state of an election, the detail of this name gives the
-     * reason.
+     * The key of the event that a voter may not vote. An explanation of an election's state uses the same string as the
+     * name of the detail that gives the reason.
      */
     public static final String NON_VOTING = "mute";
     /**

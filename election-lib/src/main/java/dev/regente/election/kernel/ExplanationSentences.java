@@ -152,7 +152,7 @@ final class ExplanationSentences {
         return describeLeaseStore();
     }
 
-    /** Returns the error of the lease store, which is the detail that has the name of the store. */
+    /** Returns the error of the lease store, taken from the detail that is named after the store. */
     private String describeLeaseStore() {
         String text = hasDetail("holder")
                 ? "the lease record is new or was changed by another program, so this node waits for one lease"

@@ -19,15 +19,15 @@ public interface Host<M> {
     void send(NodeId to, M message);
 
     /**
-     * Starts or restarts the timer of this name. It fires once, at a moment that the host draws from the range: use the
-     * range for jitter.
+     * Starts or restarts the named timer. It fires once, after a delay that the host picks between the two bounds. Use
+     * different bounds for jitter.
      *
      * @param atLeastNanos the shortest delay; zero or less means as soon as possible
      * @param atMostNanos the longest planned delay; on a busy or paused node the timer fires late
      */
     void startTimer(String timer, long atLeastNanos, long atMostNanos);
 
-    /** Stops the timer of this name, so that it does not fire. Has no effect if the timer is not running. */
+    /** Stops the named timer, so that it does not fire. Has no effect if the timer is not running. */
     void stopTimer(String timer);
 
     /**
@@ -42,8 +42,8 @@ public interface Host<M> {
     long persist(String store, Value record);
 
     /**
-     * Returns a number from 0 to {@code n} - 1. Servers and simulations draw it at random, an exhaustive search
-     * tries all. For random delays use the range of a timer.
+     * Returns a number from 0 to {@code n} - 1. Servers and simulations pick it at random, while an exhaustive search
+     * tries every value. For random delays, use the bounds of {@link #startTimer} instead.
      *
      * @param label the meaning of the choice, for readers of a recording
      */

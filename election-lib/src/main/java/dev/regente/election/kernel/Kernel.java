@@ -25,10 +25,14 @@ public interface Kernel<M> {
 
     /**
      * Returns the whole state as one comparable, printable value. Two kernels that behave alike from now on return
-     * equal values. A search hashes them, tests compare them between runs, and the viewer shows them.
+     * equal values. The simulator's exhaustive search hashes these values, tests compare them between runs, and the
+     * trace viewer shows them.
      */
     Value save();
 
-    /** Replaces the whole state by one that {@link #save} returned. Requests no effects. */
+    /**
+     * Replaces the whole state by one that {@link #save} returned. This sends no message, starts no timer and writes
+     * nothing.
+     */
     void restore(Value state);
 }

@@ -10,10 +10,10 @@ public interface MessageCodec<M> {
     byte[] encode(M message);
 
     /**
-     * Returns the message in these bytes, which must use all of them. They may come from a faulty or hostile peer: do
+     * Decodes a message, which must take up all of {@code bytes}. The bytes may come from a faulty or hostile peer: do
      * not allocate more than the size of the input, and throw no other exception.
      *
-     * @throws MalformedMessage if they are not a message
+     * @throws MalformedMessage if the bytes are not a valid message
      */
     M decode(byte[] bytes) throws MalformedMessage;
 }

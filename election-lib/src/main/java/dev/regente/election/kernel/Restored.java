@@ -30,12 +30,12 @@ public record Restored(Map<String, List<Value>> stores, long copy) {
         stores = java.util.Collections.unmodifiableMap(sorted);
     }
 
-    /** Returns all records of this store, oldest first; empty if there are none. */
+    /** Returns all records of {@code store}, oldest first; empty if there are none. */
     public List<Value> all(String store) {
         return stores.getOrDefault(store, List.of());
     }
 
-    /** Returns the newest record of this store. */
+    /** Returns the newest record of {@code store}. */
     public Optional<Value> last(String store) {
         List<Value> records = all(store);
         return records.isEmpty() ? Optional.empty() : Optional.of(records.get(records.size() - 1));

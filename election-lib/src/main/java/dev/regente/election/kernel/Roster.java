@@ -124,7 +124,7 @@ public record Roster(List<Member> members) {
         return null;
     }
 
-    /** Returns this roster with a member in the place of the one with the same id. */
+    /** Returns a copy of this roster in which {@code changed} replaces the member with the same id. */
     public Roster with(Member changed) {
         List<Member> all = new ArrayList<>();
         for (Member member : members) {
@@ -134,7 +134,8 @@ public record Roster(List<Member> members) {
     }
 
     /**
-     * Returns whether the roster would still have a node that may lead after calling {@link #with} with this member.
+     * Returns whether the roster would still have a node that may lead after calling {@link #with} with
+     * {@code changed}.
      */
     public boolean couldBeLedWith(Member changed) {
         return changed.role() == Role.VOTER

@@ -10,9 +10,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves and restores the state of a kernel, with one list of its fields for {@link Kernel#save} and {@link
- * Kernel#restore}. When saving, each method stores the value and returns it; when restoring, it returns the stored
- * value:
+ * Saves and restores the state of a kernel, so that a single method that lists the kernel's fields serves both
+ * {@link Kernel#save} and {@link Kernel#restore}. When saving, each method stores the value and returns it; when
+ * restoring, it returns the stored value:
  *
  * <pre>
  *   private void fields(StateFields state) {
@@ -41,14 +41,14 @@ public final class StateFields {
         this.state = state;
     }
 
-    /** Saves the fields of this part as a record with this name. */
+    /** Saves the fields of {@code part} as a record named {@code name}. */
     public static Value.Rec save(String name, Part part) {
         StateFields fields = new StateFields(null);
         part.fields(fields);
         return new Value.Rec(name, fields.kept);
     }
 
-    /** Restores the fields of this part. */
+    /** Restores the fields of {@code part} from {@code saved}. */
     public static void restore(Value saved, Part part) {
         part.fields(new StateFields((Value.Rec) saved));
     }
@@ -66,7 +66,7 @@ public final class StateFields {
         return saving() ? isSet : state.has(name);
     }
 
-    /** Returns whether a saved state has this field. */
+    /** Returns whether the saved state has the field {@code name}. */
     public boolean has(String name) {
         return state.has(name);
     }

@@ -162,7 +162,7 @@ public sealed interface Value {
             return number == 0 ? null : NodeId.of(Math.toIntExact(number));
         }
 
-        /** Returns the nodes in this field, which {@link Value#nodes} made. */
+        /** Returns the nodes in {@code field}, whose value must have been created by {@link Value#nodes}. */
         public List<NodeId> nodes(String field) {
             List<NodeId> nodes = new ArrayList<>();
             seq(field).forEach(number -> nodes.add(NodeId.of(Math.toIntExact(((Num) number).value()))));
@@ -200,7 +200,7 @@ public sealed interface Value {
         return new Bytes(content.clone());
     }
 
-    /** Creates an empty record of this kind, to be filled by {@code with}. */
+    /** Creates an empty record of the kind {@code name}, to be filled by {@code with}. */
     static Rec rec(String name) {
         return new Rec(name, Map.of());
     }
@@ -210,7 +210,7 @@ public sealed interface Value {
         return seq(nodes, node -> of(node.number()));
     }
 
-    /** A sequence of the items in their order, each converted by {@code each}. */
+    /** Returns a sequence of the items in their order, each converted by {@code each}. */
     static <T> Seq seq(Iterable<T> items, Function<? super T, ? extends Value> each) {
         List<Value> values = new ArrayList<>();
         items.forEach(item -> values.add(each.apply(item)));

@@ -49,15 +49,16 @@ public final class ValueCodec {
     }
 
     /**
-     * Returns the value in these bytes, which must use all of them.
+     * Decodes a value, which must take up all of {@code bytes}.
      *
-     * @throws IllegalArgumentException if they are not a value; nothing larger than the input is ever allocated
+     * @throws IllegalArgumentException if the bytes are not a valid value; nothing larger than the input is ever
+     *     allocated
      */
     public static Value decode(byte[] bytes) {
         return decode(ByteBuffer.wrap(bytes));
     }
 
-    /** Returns the value in the content of a byte value. */
+    /** Decodes the value that is encoded in the content of {@code bytes}. */
     public static Value decode(Value.Bytes bytes) {
         return decode(ByteBuffer.wrap(bytes.unsafeArray()));
     }

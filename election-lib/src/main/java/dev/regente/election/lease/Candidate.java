@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param address where it listens for other candidates; null if it has no open port
  * @param heartbeats a counter that the candidate increments regularly while it is alive
  * @param settings the settings that all candidates must share, and the lease, as text; at most 300 characters
- * @param secret the key of the candidates' connections; empty unless the store {@linkplain LeaseStore.Settings#keepsKey
- *     keeps it}
+ * @param secret the shared key that secures the connections between candidates; empty unless the store
+ *     {@linkplain LeaseStore.Settings#keepsKey keeps it}
  */
 public record Candidate(
         int number, long identity, @Nullable String address, long heartbeats, String settings, String secret) {

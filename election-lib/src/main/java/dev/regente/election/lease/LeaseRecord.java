@@ -28,7 +28,7 @@ public record LeaseRecord(long token, int holder, long identity, long version) {
         return new LeaseRecord(highestToken, 0, newIdentity(longestLease), 0);
     }
 
-    /** Returns a new identity for a process with this lease. */
+    /** Returns a new identity for a process whose lease duration is {@code lease}. */
     public static long newIdentity(Duration lease) {
         return HolderIdentity.of(lease, new SecureRandom().nextLong());
     }

@@ -30,16 +30,17 @@ public interface LeaseStore {
     }
 
     /**
-     * Returns the time between two renewals of this lease, at most a third of the lease. The remainder of the lease is
-     * the longest outage of the store that a leader survives.
+     * Returns the time between two renewals of {@code lease}, at most a third of the lease. The remainder of the lease
+     * is the longest outage of the store that a leader survives.
      */
     default Duration renewalInterval(Duration lease) {
         return lease.dividedBy(3);
     }
 
     /**
-     * Returns whether a node may start despite this failure of the store. The node is then a follower until the store
-     * answers. The default is false. The result is ignored if the store {@linkplain Settings#keepsKey keeps the key}.
+     * Returns whether a node may start although the store has thrown {@code failure}. The node is then a follower until
+     * the store answers. The default is false. The result is ignored if the store {@linkplain Settings#keepsKey stores
+     * the shared key} that secures the connections between candidates.
      */
     default boolean startsDespite(IOException failure) {
         return false;
@@ -48,7 +49,7 @@ public interface LeaseStore {
     /**
      * How candidates use a store.
      *
-     * @param name what messages call the store, after "the"; for example {@code database}
+     * @param name the noun by which log messages refer to the store, without an article; for example {@code database}
      * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key
      *     of their own
      * @param hasPort whether this node may listen, and connect to the others
@@ -81,8 +82,9 @@ public interface LeaseStore {
      */
     interface Session {
         /**
-         * Returns the record of an election. A missing one is {@link LeaseRecord#FIRST} only if it cannot have been
-         * deleted; otherwise the store creates a {@link LeaseRecord#unknown} one.
+         * Returns the record of an election. If there is none, returns {@link LeaseRecord#FIRST}, but only if no
+         * earlier record can have been deleted; otherwise the store creates a record with an
+         * {@linkplain LeaseRecord#unknown unknown holder}.
          */
         LeaseRecord read(String election) throws IOException;
 
@@ -98,10 +100,15 @@ public interface LeaseStore {
         /** Adds a candidate. Returns false if another identity has its number. */
         boolean join(Candidate candidate) throws IOException;
 
-        /** Stores the heartbeats and the address of a candidate. Returns false if none has its number and identity. */
+        /**
+         * Stores the heartbeats and the address of a candidate. Returns false if no entry has the candidate's number
+         * and identity.
+         */
         boolean renew(Candidate candidate) throws IOException;
 
-        /** Removes a candidate, if its number, identity and heartbeats are still these. */
+        /**
+         * Removes a candidate, if its entry still has the number, identity and heartbeat count of {@code candidate}.
+         */
         void leave(Candidate candidate) throws IOException;
 
         /** Runs several operations, which may share a connection. They are not a transaction. */

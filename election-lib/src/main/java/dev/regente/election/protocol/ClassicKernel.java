@@ -12,10 +12,12 @@ import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 
 /**
- * The common part of the algorithms of level {@code classic}: a node leads as soon as it considers itself the leader.
+ * The base class of the algorithms of the safety level {@code classic}: a node leads as soon as it considers itself the
+ * leader.
  *
  * <p>They are unsafe on purpose, as in courses and papers. There is no term, no majority and no token: a partition, a
- * lost message or a pause gives two leaders, or none for ever. Notices carry the token 0, which no guard accepts.
+ * lost message or a pause gives two leaders, or none for ever. Notices carry the fencing token 0, which no fencing
+ * guard accepts.
  */
 public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The timer that runs out when the leader is silent. */
@@ -34,7 +36,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
     private NodeId leader;
     private boolean closed;
 
-    /** Creates a kernel with this name in saved states. */
+    /** Creates a kernel; {@code name} identifies it in saved state. */
     protected ClassicKernel(String name, NodeId self) {
         this.name = name;
         this.self = self;
@@ -57,7 +59,7 @@ public abstract class ClassicKernel implements Kernel<ElectionMessage>, Event.Ha
         identity = diskIdentity;
     }
 
-    /** Returns the host of the running event. */
+    /** Returns the host passed with the event being handled. */
     protected final Host<ElectionMessage> host() {
         return host;
     }

@@ -48,7 +48,7 @@ public record Configuration(long term, long version, List<Member> members, Histo
     /**
      * One node of the cluster.
      *
-     * @param address where it listens for the others
+     * @param address the address at which the node listens for other nodes
      * @param identity the identity of the data directory with which the node may vote at once, without the checks for a
      *     new directory (rule R13); or 0
      */
@@ -121,7 +121,10 @@ public record Configuration(long term, long version, List<Member> members, Histo
         return members.stream().filter(each -> each.id().equals(id)).findFirst();
     }
 
-    /** Returns the history step for this version or an earlier one, or null if it is not known. */
+    /**
+     * Returns the history entry for {@code ofVersion}, the current version or an earlier one; null if the entry is not
+     * known.
+     */
     History.@Nullable Step findHistoryStep(long ofVersion) {
         long back = version - ofVersion;
         List<History.Step> steps = history.steps();
@@ -170,8 +173,8 @@ public record Configuration(long term, long version, List<Member> members, Histo
     }
 
     /**
-     * Returns whether each majority of one set of voters shares a voter with each of the other: at most one voter
-     * differs.
+     * Returns whether every majority of {@code some} shares a voter with every majority of {@code others}. That is
+     * guaranteed if the two sets differ in at most one voter.
      */
     public static boolean majoritiesOverlap(Set<NodeId> some, Set<NodeId> others) {
         long alone = some.stream().filter(each -> !others.contains(each)).count();

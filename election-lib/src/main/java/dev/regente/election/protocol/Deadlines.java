@@ -18,8 +18,8 @@ import java.util.TreeSet;
  */
 public final class Deadlines {
     /**
-     * The field of the kernel's state that holds this part. It is saved unless it is empty, and fingerprints leave it
-     * out.
+     * The name under which this object is stored in the kernel's saved state. The field is omitted while it is empty,
+     * and is never included in the fingerprint (the hash) of a recorded run.
      */
     public static final String FIELD = "missedDeadlines";
 
@@ -67,12 +67,12 @@ public final class Deadlines {
         return campaignNanos() + timeoutNanos;
     }
 
-    /** Records that this round of pre-votes timed out. */
+    /** Records that the given round of pre-votes timed out. */
     void recordMissedRound(long round) {
         missedRound = round;
     }
 
-    /** Records that the campaign for this term timed out; 0 if it had no term yet. */
+    /** Records that the campaign for {@code term} timed out; {@code term} is 0 if the campaign had no term yet. */
     public void recordMissedTerm(long term) {
         missedTerm = Math.max(missedTerm, term);
     }
@@ -87,7 +87,7 @@ public final class Deadlines {
     }
 
     /**
-     * Records a voter's answer in this term, or that this node's own vote is durable. If that is late, the long
+     * Records a voter's answer in {@code term}, or that this node's own vote is durable. If that is late, the long
      * deadlines apply.
      */
     public void recordVoteAnswer(long term) {

@@ -16,20 +16,20 @@ public sealed interface ElectionAsk extends Ask {
      * Transfers the leadership. Answered by {@link ElectionNotice.HandOffEnded}. It also serves as the application's
      * consent to {@link ElectionNotice.HandOffWanted}.
      *
-     * @param target the next leader, or null for the best follower
+     * @param target the next leader, or null for the highest-ranked eligible follower
      */
     record HandOff(NodeId target) implements ElectionAsk {}
 
     /**
-     * Transfers the leadership to the best follower on behalf of an operator. An application that wants to be asked is
-     * asked first.
+     * Transfers the leadership to the highest-ranked eligible follower on behalf of an operator. If the application
+     * requires consent to transfers, it is asked first.
      */
     record OfferHandOff() implements ElectionAsk {}
 
     /** Declines {@link ElectionNotice.HandOffWanted}. */
     record DeclineHandOff(NodeId target, String reason) implements ElectionAsk {}
 
-    /** Gives up the leadership, if this node has it, and does not campaign for this long. */
+    /** Gives up the leadership, if this node has it, and does not campaign for {@code forNanos}. */
     record StepDown(long forNanos, String reason) implements ElectionAsk {}
 
     /**
@@ -38,7 +38,7 @@ public sealed interface ElectionAsk extends Ask {
      */
     record Eligible(boolean eligible, String reason) implements ElectionAsk {}
 
-    /** Keeps the next term above this one, because the application has durable terms of its own. */
+    /** Keeps the next term above {@code term}, because the application has durable terms of its own. */
     record TermFloor(long term) implements ElectionAsk {
         /** Refuses a number that is not a term. */
         public TermFloor {
@@ -58,12 +58,15 @@ public sealed interface ElectionAsk extends Ask {
      */
     record ClockGap(long nanos) implements ElectionAsk {}
 
-    /** Ends the leadership with this token: the application saw its lease run out while the kernel was extending it. */
+    /**
+     * Ends the leadership that has {@code token}: the application saw its lease run out while the kernel was extending
+     * it.
+     */
     record Expired(long token) implements ElectionAsk {}
 
     /**
      * Replaces this node's earlier data directory, which is lost for good, by the current one (rule R13). Answered by
-     * {@link ElectionNotice.ReplaceEnded} once every other voter has sent its record.
+     * {@link ElectionNotice.ReplaceEnded} once every other voter has sent its record of votes.
      *
      * @param force whether the records of a majority are enough; this node may then contradict a vote from the old
      *     directory that only the missing nodes know of

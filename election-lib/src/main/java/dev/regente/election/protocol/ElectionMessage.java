@@ -60,7 +60,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
      * The content of a message. Answers repeat the {@code boot} of the request; answers to another boot are ignored.
      */
     public sealed interface Body {
-        /** Returns the name of this kind in traces and statistics: that of the textbooks, if there is one. */
+        /**
+         * Returns the name of this message type in traces and statistics. The textbook name is used where one exists.
+         */
         default String type() {
             return TYPES.get(getClass());
         }
@@ -68,7 +70,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
 
     /** The answer of a voter to a leader or a candidate. */
     public sealed interface VoterAnswer extends Body {
-        /** Returns the boot of the node that asked. */
+        /** Returns the boot number of the node that asked. */
         int toBoot();
     }
 
@@ -197,7 +199,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** Asks for a vote in this term. Raft calls it RequestVote. */
     public record Vote(long term, Release release) implements Body {}
 
-    /** Grants a vote, which is durable by then. */
+    /** Grants a vote. It is sent only after the vote is durable. */
     public record VoteGranted(int toBoot, long term) implements VoterAnswer {}
 
     /**
@@ -239,7 +241,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** Bully: asks a node of higher rank whether it campaigns, because there is no leader. */
     public record Election(long round) implements Body {}
 
-    /** Bully: the sender campaigns, and expects to be active within this time. */
+    /** Bully: the sender campaigns, and expects to be the active leader within {@code withinNanos}. */
     public record Alive(int toBoot, long round, long withinNanos) implements Body {}
 
     /** Bully and Ring: the sender does not campaign; do not wait for it. */
@@ -329,7 +331,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         /** Returns how long this message is still valid; after that its initiator has given up the lap. */
         long leftNanos();
 
-        /** Returns this message for the next node, under this number and with one hop less. */
+        /** Returns this message for the next node, with the transmission number {@code nextHop} and one hop less. */
         Lap withNextHop(long nextHop);
 
         /** Returns this message with its remaining time reduced by {@code waitedNanos}. */
@@ -382,7 +384,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Ring: the message with this number has arrived. */
+    /** Ring: acknowledges the message with the transmission number {@code hop}. */
     public record HopAck(int toBoot, long hop) implements Body {}
 
     /** A node of higher rank asks the leader for the leadership. */
@@ -398,7 +400,9 @@ public record ElectionMessage(long identity, int boot, Body content) {
      */
     public record HandOff(long term, long nextTerm) implements Body {}
 
-    /** Asks to replace the disk that the receiver knows under this id by the sender's new one (rule R13). */
+    /**
+     * Asks to replace the disk that the receiver knows under the sender's node id by the sender's new one (rule R13).
+     */
     public record ReplaceRequest() implements Body {}
 
     /**

@@ -30,14 +30,14 @@ public sealed interface ElectionNotice extends Notice {
     record Elected(long token) implements ElectionNotice {}
 
     /**
-     * This node is the leader until this time on its own clock, unless the lease is extended. Published after each
-     * acknowledged round of heartbeats. A time in the past ends the leadership at once.
+     * This node is the leader until {@code untilNanos} on its own clock, unless the lease is extended. Published after
+     * each acknowledged round of heartbeats. A time in the past ends the leadership at once.
      */
     record LeadUntil(long token, long untilNanos) implements ElectionNotice {}
 
     /**
-     * A majority has been silent for a while. Unless it answers, the leadership ends at this moment of the node's
-     * clock.
+     * A majority has been silent for a while. Unless it answers, the leadership ends at {@code untilNanos} on this
+     * node's clock.
      */
     record AtRisk(long token, long untilNanos) implements ElectionNotice {}
 
@@ -60,13 +60,13 @@ public sealed interface ElectionNotice extends Notice {
         SUPERSEDED,
         /** The process ends. */
         CLOSED,
-        /** The term record cannot be written any more. */
+        /** This node's votes cannot be written to disk any more. */
         STORAGE_FAILED
     }
 
     /**
-     * The target requests the leadership, and the application wants to be asked first. It finishes its work and answers
-     * with {@link ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
+     * The node {@code target} requests the leadership, and the application wants to be asked first. The application
+     * finishes its work and answers with {@link ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
      */
     record HandOffWanted(NodeId target, long token) implements ElectionNotice {}
 

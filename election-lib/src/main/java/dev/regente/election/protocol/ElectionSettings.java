@@ -13,11 +13,12 @@ import dev.regente.election.kernel.Roster;
  * @param safety the safety level; equal on all nodes
  * @param preemption whether a higher-ranked node takes over from a lower-ranked leader
  * @param drains whether the application is asked ({@link ElectionNotice.HandOffWanted}) before a leadership transfer
- * @param keepsNothing whether this node has no data directory. Exactly these nodes have negative identities, so such a
- *     node can replace its own earlier processes, but never a node with a data directory
+ * @param keepsNothing whether this node has no data directory. Such a node, and no other, has a negative identity (the
+ *     random number that otherwise identifies a data directory). It can therefore replace its own earlier processes,
+ *     but never a node with a data directory
  * @param staggers whether this node reduces the messages of a failover: it lets higher-ranked nodes try first
- *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow message round the ring. Nodes may
- *     differ in this. If false, the node sends the same messages as release 0.5
+ *     ({@link Stagger}), omits unnecessary requests, and does not wait for a slow message round the ring. The value may
+ *     differ between nodes. If false, the node sends the same messages as release 0.5
  */
 public record ElectionSettings(
         NodeId self,
@@ -54,7 +55,10 @@ public record ElectionSettings(
         }
     }
 
-    /** Refuses settings with which the protocol would be useless or unsafe; the message has the numbers. */
+    /**
+     * Refuses settings with which the protocol would be useless or unsafe; the exception's message names the offending
+     * values.
+     */
     public ElectionSettings {
         String heartbeat = formatDuration(times.heartbeatNanos());
         String timeout = formatDuration(times.timeoutNanos());

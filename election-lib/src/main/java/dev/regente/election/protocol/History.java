@@ -62,7 +62,8 @@ public record History(List<Step> steps, List<NodeId> removed) {
             numbers.add(Value.of(each.digest));
             numbers.add(Value.of(each.soleVoter == null ? 0 : each.soleVoter.number()));
         }
-        // Store each step as two plain numbers, because a term record has only 4 KiB.
+        // Store each step as two plain numbers, because the on-disk record that contains the history is limited to 4
+        // KiB.
         return Value.rec("history").with("steps", new Value.Seq(numbers)).with("removed", Value.nodes(removed));
     }
 

@@ -38,7 +38,7 @@ public final class LocalNode {
     private int boot;
     private boolean started;
 
-    /** Creates a node that enforces all rules except these. */
+    /** Creates a node that enforces all rules except those in {@code removed}. */
     public LocalNode(ElectionSettings settings, Set<Rule> removed) {
         this.settings = settings;
         this.self = settings.self();
@@ -89,7 +89,7 @@ public final class LocalNode {
         updatePeerLists();
     }
 
-    /** Records that this configuration is durable, so that all further messages carry its id. */
+    /** Records that {@code configuration} is durable, so that all further messages carry its id. */
     public void setStored(Configuration.Id configuration) {
         stored = configuration;
     }
@@ -133,7 +133,7 @@ public final class LocalNode {
         return roster.votes(self);
     }
 
-    /** Returns whether this rule is in force. */
+    /** Returns whether {@code rule} is in force. */
     public boolean enforces(Rule rule) {
         return !removed.contains(rule);
     }
@@ -173,12 +173,12 @@ public final class LocalNode {
 
     // ------------------------------------------------------------------ host
 
-    /** Sets the host for an event that begins. */
+    /** Sets the host for the event that is about to be handled. */
     public void beginEvent(Host<ElectionMessage> current) {
         host = current;
     }
 
-    /** Returns the host of the running event. */
+    /** Returns the host passed with the event being handled. */
     public Host<ElectionMessage> host() {
         return host;
     }
@@ -204,12 +204,12 @@ public final class LocalNode {
         otherVoters.forEach(id -> send(id, body));
     }
 
-    /** Starts a timer that fires after this time. */
+    /** Starts a timer that fires after {@code nanos}. */
     public void startTimer(String timer, long nanos) {
         host.startTimer(timer, nanos, nanos);
     }
 
-    /** Stops the timer of this name, if it is running. */
+    /** Stops the named timer, if it is running. */
     public void stopTimer(String timer) {
         host.stopTimer(timer);
     }

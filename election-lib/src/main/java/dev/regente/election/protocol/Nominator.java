@@ -37,10 +37,10 @@ public interface Nominator {
     /** Handles a timer; returns false if it is not the nominator's. */
     boolean timerFired(String timer);
 
-    /** Handles the end of the connection with this peer. */
+    /** Handles the end of the connection with {@code peer}. */
     default void linkDown(NodeId peer) {}
 
-    /** Called when a peer's data directory was replaced, so that its boot numbers restart at 1 (rule R13). */
+    /** Called when a peer's data directory was replaced, so that its count of starts begins at 1 again (rule R13). */
     default void diskReplaced(NodeId peer) {}
 
     /**
@@ -57,7 +57,7 @@ public interface Nominator {
     /** Saves or restores this part of the kernel's state. */
     void fields(StateFields state);
 
-    /** The functions of the confirming kernel that its nominator uses. */
+    /** The operations that a nominator needs from the election kernel, which confirms a nominee as the leader. */
     interface Confirmation {
         /** Returns the node on which the kernel and the nominator run. */
         LocalNode node();
@@ -80,7 +80,7 @@ public interface Nominator {
             return why == null && !isCampaigning() && !maySeekLeader() ? "leader-alive" : why;
         }
 
-        /** Returns whether it is worth asking this peer to campaign. */
+        /** Returns whether it is worth asking {@code peer} to campaign. */
         default boolean mayAnswer(NodeId peer) {
             return node().connectedPeers().contains(peer);
         }

@@ -23,7 +23,7 @@ public final class PreVoteRound {
 
     private long namedTerm;
 
-    /** Creates the pre-votes of one nominator. */
+    /** Creates the pre-vote state of one node; no round has begun yet. */
     public PreVoteRound(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
@@ -49,7 +49,7 @@ public final class PreVoteRound {
         return yes.size();
     }
 
-    /** Returns whether this voter has said yes. */
+    /** Returns whether {@code voter} has said yes. */
     public boolean hasYesFrom(NodeId voter) {
         return yes.contains(voter);
     }

@@ -43,8 +43,8 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     }
 
     /**
-     * Returns the policy {@link Kind#AFTER_STABLE}: the node asks for the leadership after this long as a stable
-     * follower.
+     * Returns the policy {@link Kind#AFTER_STABLE}: the node asks for the leadership after it has been a stable
+     * follower for {@code holdDownNanos}.
      */
     public static PreemptionPolicy afterStable(long holdDownNanos) {
         return new PreemptionPolicy(Kind.AFTER_STABLE, holdDownNanos);

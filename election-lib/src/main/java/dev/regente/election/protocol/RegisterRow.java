@@ -41,7 +41,7 @@ public record RegisterRow(long term, NodeId holder, long identity, long version)
                 .with("version", version);
     }
 
-    /** Returns the row that {@link #toValue} described. */
+    /** Reads a row from the plain data that {@link #toValue} returned. */
     public static RegisterRow fromValue(Value value) {
         Value.Rec rec = (Value.Rec) value;
         return new RegisterRow(rec.num("term"), rec.node("holder"), rec.num("identity"), rec.num("version"));

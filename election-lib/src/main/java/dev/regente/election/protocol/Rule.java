@@ -13,20 +13,21 @@ public enum Rule {
     OWN_PROMISE_FIRST(1),
     /**
      * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own vote. Pre-vote
-     * answers report the voters' terms, so this also covers for a candidate that has lost its own vote.
+     * answers report the voters' terms, so this rule also protects a candidate that has lost the record of its own
+     * vote.
      */
     ABOVE_ALL_SEEN(1),
     /**
      * R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term.
      */
     PROMISE_ONCE(1),
-    /** R1: a grant leaves only after the vote is durable. */
+    /** R1: a voter sends its vote only after the vote is durable. */
     PROMISE_DURABLE(1),
     /** R1: after a failed write no vote is given any more, because a repeated write may only seem to succeed. */
     SILENT_AFTER_WRITE_ERROR(1),
-    /** R2: no grant while a barrier for another node runs. */
+    /** R2: no vote is granted while a barrier for another node runs. */
     BARRIER_ON_VOTE(2),
-    /** R3: no acknowledgement while a barrier for another node runs. */
+    /** R3: no heartbeat is acknowledged while a barrier for another node runs. */
     BARRIER_ON_ACK(3),
     /** R3: a winner acts only after a majority acknowledged a heartbeat of the term. */
     ACKS_BEFORE_ACTIVE(3),
@@ -44,7 +45,7 @@ public enum Rule {
     DRIFT_OFF_THE_LEASE(4),
     /** R5: a restarted voter waits for the end of a barrier that it may have given before. */
     QUARANTINE(5),
-    /** R6: whether a node leads is computed at the moment of the question, not kept in a flag that a timer flips. */
+    /** R6: whether a node leads is computed from the clock at each query, not kept in a flag that a timer flips. */
     COMPUTED_ANSWER(6),
     /**
      * R7: a leader without a majority stops its heartbeats: if it can send but not receive, it must not prevent
@@ -71,7 +72,7 @@ public enum Rule {
     RENEW_FOR_STRAGGLERS(12),
     /** R13: a node with a known id but another disk is not accepted as the same node. */
     KNOWN_IDENTITY(13),
-    /** R13: a node without a record does not vote until it is known that no earlier disk has voted under its id. */
+    /** R13: a node with an empty disk does not vote until it is known that no earlier disk has voted under its id. */
     MUTE_WHEN_NEW(13),
     /**
      * R13: a node whose disk was restored from a copy does not vote until all other voters have reported their votes.
@@ -91,7 +92,8 @@ public enum Rule {
     /** R14: a voter gives no vote to a candidate that has older members. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),
     /**
-     * R15: nobody adopts members that cannot descend from its own, and a node whose disk has forgotten a change stops.
+     * R15: no node adopts a member list that cannot have evolved from its own, and a node whose disk has forgotten a
+     * change stops.
      */
     MEMBERS_DESCEND(15);
 

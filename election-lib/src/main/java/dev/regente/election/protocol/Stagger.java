@@ -44,7 +44,7 @@ public final class Stagger {
     private Phase phase = Phase.IDLE;
     /** How many turns come before that of this node, while it is {@code QUEUED}. */
     private int place;
-    /** When the pre-vote of the phase {@code FOREWARNED} arrived. */
+    /** When the pre-vote arrived that led to the phase {@code FOREWARNED}. */
     private long forewarnedNanos;
 
     /** Creates the stagger of one node. */

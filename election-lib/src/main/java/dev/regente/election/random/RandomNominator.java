@@ -10,9 +10,9 @@ import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.PreVoteRound;
 
 /**
- * A nominator with random timeouts, as in Raft, used as a baseline for Bully and Ring. Each node waits for a random
- * number of short time slots, asks the voters whether they would vote for it, and campaigns. Two nodes that draw the
- * same slot may split the votes; both then back off.
+ * Chooses the next candidate for leader by random timeouts, as in Raft. Used as a baseline for Bully and Ring. Each
+ * node waits for a random number of short time slots, asks the voters whether they would vote for it, and campaigns.
+ * Two nodes that draw the same slot may split the votes; both then back off.
  */
 public final class RandomNominator implements Nominator {
     private static final String PRECHECK = "PRECHECK";

@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The common part of the rings of level {@code classic}: forwarding of messages, and an optional failure detector. */
+/**
+ * The base class of the ring algorithms of the safety level {@code classic}: forwarding of messages, and an optional
+ * failure detector.
+ */
 public abstract class ClassicRing extends ClassicKernel {
     private static final String HOP = "HOP-";
 
@@ -95,7 +98,7 @@ public abstract class ClassicRing extends ClassicKernel {
         return new RingMessage(kind, 0, settings.hopLimit(), node, ids);
     }
 
-    /** Forwards a message with this list of nodes, and one hop less. */
+    /** Forwards a message with {@code ids} as its list of nodes, and one hop less. */
     final void forward(RingMessage message, List<NodeId> ids) {
         if (ids.size() > maxIds || message.hopsLeft() == 1) {
             explain(

@@ -37,9 +37,9 @@ final class LapForwarder {
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
 
     /**
-     * Creates the forwarding of one node.
+     * Creates the forwarder of one node.
      *
-     * @param onReturn gets a lap of this node when no other node is left to send it to
+     * @param onReturn called with a lap that this node has initiated, when no other node is left to send it to
      */
     LapForwarder(LocalNode node, Consumer<Lap> onReturn) {
         this.node = node;

@@ -49,7 +49,7 @@ final class LapResult {
         return visited.values().stream().mapToLong(LapEntry::barredNanos).reduce(0, Math::max);
     }
 
-    /** Returns whether a node agrees, may be a candidate, and has proven links to a majority. */
+    /** Returns whether a node knows no leader, may be a candidate, and has proven links to a majority. */
     boolean canWin(LapEntry entry) {
         long proven = entry.proven().stream()
                 .distinct()
@@ -59,8 +59,8 @@ final class LapResult {
     }
 
     /**
-     * Returns the best node that can win, or null. A node that has failed as nominee is chosen only if no other can
-     * win.
+     * Returns the highest-ranked node that can win, or null. A node that has failed as nominee is chosen only if no
+     * other can win.
      */
     LapEntry findBest() {
         return visited.values().stream()

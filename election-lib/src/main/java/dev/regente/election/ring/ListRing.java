@@ -8,9 +8,10 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The ring with a list, as A. S. Tanenbaum and M. van Steen give it in "Distributed Systems": ELECTION goes round and
- * collects the ids of the live nodes; when it returns to the first node in the list, that node sends COORDINATOR with
- * the highest id once around the ring. Several starters cause several independent rounds.
+ * The ring election algorithm whose message carries a list of ids, as A. S. Tanenbaum and M. van Steen describe it in
+ * "Distributed Systems": ELECTION goes round and collects the ids of the live nodes; when it returns to the first node
+ * in the list, that node sends COORDINATOR with the highest id once around the ring. Several starters cause several
+ * independent rounds.
  *
  * <p>A node recognises its own message because it is the first in the list. If the starter has crashed, the list goes
  * round for ever and grows.

@@ -56,7 +56,7 @@ public final class JdbcSlots implements SlotStore {
         return new JdbcSlots(database, name, place, prefix);
     }
 
-    /** Returns a store whose table is in this schema (on MySQL: database), whatever schema a connection has. */
+    /** Returns a store whose table is in the given schema (on MySQL: database), whatever schema a connection has. */
     public JdbcSlots inSchema(String schema) {
         return new JdbcSlots(database, table, place.inSchema(schema), prefix);
     }
@@ -128,7 +128,7 @@ public final class JdbcSlots implements SlotStore {
                 .findFirst();
     }
 
-    /** Returns the names of this store's rows that have this token. Reads the whole table. */
+    /** Returns the names of this store's rows that have the given fencing token. Reads the whole table. */
     List<String> findNamesWithToken(long token) throws SQLException {
         Table slotsTable = findOrCreateTable();
         List<String> keys = BorrowedConnection.call(

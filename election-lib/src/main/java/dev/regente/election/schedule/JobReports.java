@@ -255,8 +255,8 @@ final class JobReports implements JobNotices {
     }
 
     /**
-     * Warns if the previous leader had this same schedule in another time zone. Any other difference comes from a new
-     * release, and needs no warning.
+     * Warns if the previous leader had this job's schedule, but in another time zone. Any other difference comes from a
+     * new release, and needs no warning.
      */
     @Override
     public void onScheduleMismatch(long fingerprint) {
@@ -270,8 +270,8 @@ final class JobReports implements JobNotices {
         names.add("+00:00");
         for (String name : names) {
             ZoneId zone = ZoneId.of(name).normalized();
-            // The fingerprint samples the years 2001 to 2004. Skip a zone whose offsets in each week of those years
-            // equal those of a zone that was tried already.
+            // The schedule's fingerprint (its hash) samples the years 2001 to 2004. Skip a zone whose offsets in each
+            // week of those years equal those of a zone that was tried already.
             List<ZoneOffset> offsets = LongStream.range(1617, 1828)
                     .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
                     .toList();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot} (a
- * scheduled run); this class names each kind of row and maps it to those columns. Names and mapping are a released
- * format, and must not change. Thread-safe.
+ * scheduled run); this class names each kind of row and maps it to those columns. Existing installations have stored
+ * these names and this mapping, so neither may change. Thread-safe.
  */
 final class JobRows {
     private static final String SCHEDULE = "/schedule";
@@ -126,8 +126,8 @@ final class JobRows {
     }
 
     /**
-     * Returns the last slots of the other jobs that have run with this schedule, by name. Only a database can list
-     * them.
+     * Returns the last slots of the other jobs whose schedule has the hash {@code fingerprint}, by name. Only a
+     * database can list them.
      */
     Map<String, Instant> findOtherJobsWithSchedule(long fingerprint) throws IOException, SQLException {
         Map<String, Instant> others = new TreeMap<>();

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a {@link RunLock} against the real store and clock, and sends its heartbeats on a background thread. Used by one
- * thread at a time.
+ * Runs a {@link RunLock}, the state machine that keeps two runs of a job from overlapping, against the real store and
+ * clock, and sends its heartbeats on a background thread. Used by one thread at a time.
  */
 final class LockHost {
     private static final Log LOG = Log.of(ScheduledJob.class);

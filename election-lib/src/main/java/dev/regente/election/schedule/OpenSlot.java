@@ -54,8 +54,8 @@ public final class OpenSlot {
     }
 
     /**
-     * Starts to watch this connection's transaction, so that {@link #markDone} notices if the database has ended it
-     * early, as after a deadlock.
+     * Starts to watch the transaction of {@code connection}, so that {@link #markDone} notices if the database has
+     * ended it early, as after a deadlock.
      */
     public void begin(Connection connection) throws SQLException {
         checkTransaction = Transaction.watch(connection, new Transaction.Claim() {

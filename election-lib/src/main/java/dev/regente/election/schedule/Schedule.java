@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Schedule {
     /**
-     * Returns the first slot after this time, or null if there is none. The result must depend only on the argument.
+     * Returns the first slot that is later than {@code after}, or null if there is none. The result must depend only on
+     * the argument.
      */
     @Nullable
     Instant next(Instant after);

@@ -28,11 +28,9 @@ import org.jspecify.annotations.Nullable;
  * A job that runs on the leader, once for each time at which its schedule is due. Such a scheduled run is called a
  * <em>slot</em>. Every node creates the same job, and calls {@link #runDue} about once a second:
  *
- * <pre>{@code
- * ScheduledJob report = ScheduledJob.of(
- *         "nightly-report", Schedule.every(Duration.ofDays(1)), SlotStore.inDatabase(database), (slot, token) -> report(slot));
- * executor.scheduleWithFixedDelay(() -> report.runDue(election), 0, 1, TimeUnit.SECONDS);
- * }</pre>
+ * <pre>{@code ScheduledJob report = ScheduledJob.of( "nightly-report", Schedule.every(Duration.ofDays(1)),
+ * SlotStore.inDatabase(database), (slot, token) -> report(slot)); executor.scheduleWithFixedDelay(() ->
+ * report.runDue(election), 0, 1, TimeUnit.SECONDS); }</pre>
  *
  * <p>The leader claims each slot in a shared store before it runs it, so no slot is claimed twice, even if clocks are
  * wrong or leaders change. A slot that passed while there was no leader is run by the next leader. If a node whose
@@ -64,7 +62,9 @@ public final class ScheduledJob {
     private final SlotKernel kernel;
     private final OverdueSlots overdue;
     private final SlotClock clock;
-    /** Held during a poll, and guards the kernels. */
+    /**
+     * Held during a poll (one call of {@link #runDue}). It guards the state machines of the slots and of the run lock.
+     */
     private final ReentrantLock polling = new ReentrantLock();
 
     private final FailureStreak failures = new FailureStreak();
@@ -251,7 +251,7 @@ public final class ScheduledJob {
         return rows.readLastSlotAt(clock.now());
     }
 
-    /** Returns the next slot after this moment; empty if the schedule has ended. */
+    /** Returns the next slot after the current time; empty if the schedule has ended. */
     public Optional<Instant> nextSlot() {
         return Optional.ofNullable(schedule.next(clock.now()));
     }

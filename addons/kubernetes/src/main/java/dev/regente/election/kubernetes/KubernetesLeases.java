@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>With {@code security(Security.key(file))} the candidates also connect to each other, and notice a killed leader at
- * once. The key is never stored in a Lease.
+ * once. The shared key in that file is never stored in a Lease.
  *
  * <p>Immutable and thread-safe. Creating an instance reads files but sends no request. Fencing tokens keep growing if
  * any single Lease is deleted, but not if all Leases are deleted or etcd is restored from a backup.

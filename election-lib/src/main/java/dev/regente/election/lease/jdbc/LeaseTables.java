@@ -171,7 +171,8 @@ public final class LeaseTables implements LeaseStore.Session {
         if (rows.isEmpty()) {
             return null;
         }
-        // A write that is still in flight can only replace the row that it expected, so any other row ends the doubt.
+        // A write that is still in flight can only replace the row that it expected, so stop tracking the write once
+        // any other row is read.
         inDoubt.computeIfPresent(
                 election, (name, expected) -> expected.equals(rows.get(0).row()) ? expected : null);
         return rows.get(0);

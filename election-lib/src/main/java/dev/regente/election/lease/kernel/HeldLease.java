@@ -55,7 +55,7 @@ final class HeldLease {
      * Begins or extends the leadership, because this node has written the row.
      *
      * @param sentNanos when the write was sent
-     * @return false if the lease of this write is over already, or this term has ended
+     * @return false if the lease that the write grants has already expired, or the leadership in {@code term} has ended
      */
     boolean extend(long term, long sentNanos) {
         boolean isNew = term != token;

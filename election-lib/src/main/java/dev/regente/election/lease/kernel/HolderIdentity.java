@@ -27,8 +27,8 @@ public final class HolderIdentity {
     }
 
     /**
-     * Returns whether the process with this identity runs release 0.3, which waits for its own lease duration instead
-     * of the holder's.
+     * Returns whether the process with the given identity runs release 0.3, which waits for its own lease duration
+     * instead of the holder's.
      */
     public static boolean ignoresLeases(long identity) {
         return identity < 0;

@@ -43,10 +43,16 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
     public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
 
-    /** The part of the saved state that releases before 0.5 lack. The fingerprint of a recorded run leaves it out. */
+    /**
+     * The name of the saved-state field that tracks late answers of the store. Releases before 0.5 lack it, so it is
+     * left out of the fingerprint (the hash) of a recorded run.
+     */
     public static final String LATE_ANSWERS = "lateAnswers";
 
-    /** The field of the saved state that releases before 0.6 lack, and that fingerprints leave out too. */
+    /**
+     * The name of the saved-state field that says whether a leadership transfer is pending. Releases before 0.6 lack
+     * it, so it is left out of fingerprints too.
+     */
     public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
 
     private static final String STEP_DOWN_END = "STAND-AGAIN";
@@ -64,11 +70,11 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     private boolean closed;
 
     /**
-     * Creates the candidate of a server, whose identity is a {@link HolderIdentity}.
+     * Creates a kernel for a real node, whose identity is a {@link HolderIdentity}.
      *
      * @param settings the settings, whose roster contains only this node, because the other candidates introduce
      *     themselves when they connect
-     * @param storeName what explanations call the {@link #STORE}
+     * @param storeName the name by which explanations refer to the lease store
      * @param renewalNanos the time between two renewals, which is capped at a third of the lease
      */
     public LeaseKernel(
@@ -81,7 +87,10 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
                 new LeaseStateMachine(settings, STORE, algorithm, HolderIdentity::leaseNanos, renewalNanos, Set.of()));
     }
 
-    /** Creates a simulated candidate among others with the same lease. Tests remove rules to show what each is for. */
+    /**
+     * Creates a kernel for a simulation, in which all candidates have the same lease duration. Tests can switch off the
+     * rules in {@code withoutRules}, to show what each rule is for.
+     */
     public LeaseKernel(
             ElectionSettings settings,
             NodeId register,
@@ -108,7 +117,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         return lead.token();
     }
 
-    /** Returns whether this node leads at this moment of its own clock. */
+    /** Returns whether this node leads at {@code nowNanos} on its own clock. */
     public boolean isLeader(long nowNanos) {
         return lead.isLeader(nowNanos);
     }

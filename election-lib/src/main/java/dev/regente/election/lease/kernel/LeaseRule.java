@@ -2,7 +2,8 @@ package dev.regente.election.lease.kernel;
 
 /**
  * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them.
- * The public API has no such switch.
+ * The public API has no such switch. The <em>row</em> is the record in the lease store that names the leader of an
+ * election.
  */
 public enum LeaseRule {
     /** Each row that a process writes has a version of its own, also when it only renews the leadership. */

@@ -22,9 +22,9 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
- * Moves a node that uses a lease store between its roles: follower, candidate for the row, and leader that holds the
- * row. The role changes when the store answers, when another candidate is heard or suspected, and when the nominator
- * starts a campaign.
+ * Moves a node that uses a lease store between its roles: follower, candidate, and leader. The leader is the node that
+ * holds the election's <i>row</i>, its record in the store. The role changes when the store answers, when another
+ * candidate is heard or suspected, and when the nominator starts a campaign.
  */
 final class LeaseStateMachine implements Nominator.Confirmation {
     /** The timer for the store's answer. When it fires, the node reads the row, in case a message was lost. */
@@ -401,8 +401,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     /**
-     * Returns whether it is worth asking this peer to campaign. The lost leader is excluded, because its connection may
-     * stay open for long, and waiting for its answer would take longer than the staggered turns of all other nodes.
+     * Returns whether it is worth asking {@code peer} to campaign. The lost leader is excluded, because its connection
+     * may stay open for long, and waiting for its answer would take longer than the staggered turns of all other nodes.
      */
     @Override
     public boolean mayAnswer(NodeId peer) {

@@ -10,7 +10,8 @@ import dev.regente.election.protocol.RegisterRow;
 import java.util.Set;
 
 /**
- * Sends this node's requests to the lease store, and tracks the last known row and the request in flight.
+ * Sends this node's requests to the lease store, and tracks the request in flight and the last known <i>row</i>, which
+ * is the store's record of the election's leader.
  *
  * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the node reads the row to
  * learn whether the write took effect. The first answer to the write or to any of these reads counts, however late it
@@ -36,7 +37,7 @@ final class LeaseStoreAccess {
     private RegisterRow row = RegisterRow.FIRST;
     /** Whether the lease store has ever answered. */
     private boolean known;
-    /** When this node first saw this row. */
+    /** When this node first saw the current {@link #row}. */
     private long seenNanos;
 
     private long highestTerm;

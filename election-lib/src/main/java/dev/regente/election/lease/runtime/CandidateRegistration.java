@@ -210,7 +210,7 @@ public final class CandidateRegistration {
         if (obstacle != null) {
             return Map.of();
         }
-        // If two candidates have created a key at the same time, the key of the lowest number wins.
+        // If two candidates have created a shared key at the same time, the key of the lowest number wins.
         if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
             throw new RegistrationException(
                     "another process has registered as candidate " + id() + " in the " + settings.name()
@@ -234,8 +234,8 @@ public final class CandidateRegistration {
             }
             if (self.number() <= MAX_CANDIDATES) {
                 renewals.run();
-                // A store that keeps the key has lost it with the list. The newcomer then has a new key, so it is not
-                // displaced, and all other candidates must join again.
+                // If the store holds the shared key, that key was lost with the list. The process that has taken this
+                // node's number then has a new key, so it is not displaced, and all other candidates must join again.
                 if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - leaseEndNanos < 0) {
                     displaceNewcomer();
                 }

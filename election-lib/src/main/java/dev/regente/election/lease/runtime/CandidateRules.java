@@ -17,7 +17,7 @@ final class CandidateRules {
     private final long silenceNanos;
     private Map<Long, Seen> seen = new HashMap<>();
 
-    /** The heartbeats of a process, and when they were first seen. */
+    /** The heartbeat count of a process, and when that count was first seen. */
     private record Seen(long heartbeats, long sinceNanos) {}
 
     /** Creates the rules. A candidate is considered dead if its entry is unchanged for {@code silenceNanos}. */

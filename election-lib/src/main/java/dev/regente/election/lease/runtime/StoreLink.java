@@ -26,10 +26,10 @@ public interface StoreLink {
     }
 
     /**
-     * Begins to use the store, once the port is open.
+     * Begins to use the store, once this node's network port is open.
      *
      * @param ownAddress returns where this node listens for the other candidates; may block
-     * @param onCandidates gets the addresses of the other candidates, on the loop
+     * @param onCandidates gets the addresses of the other candidates, on the event loop
      */
     default void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {}
 

@@ -94,7 +94,7 @@ public final class StoreThread implements StoreLink {
     /** How long the last answer took, from the start of its batch; 0 if none was needed since the last upkeep. */
     private volatile long answerNanos;
 
-    /** The last request of each election, until its kernel gets the answer. Used on the loop. */
+    /** The last request of each election, until its kernel gets the answer. Used on the event loop. */
     private final Map<String, Request> unanswered = new HashMap<>();
 
     private long batchSinceNanos;
@@ -105,7 +105,7 @@ public final class StoreThread implements StoreLink {
     private boolean hadRequest;
     private boolean hasEnded;
 
-    /** Creates a thread with this name, and does not start it. */
+    /** Creates a thread named {@code name}, and does not start it. */
     public StoreThread(String name, CandidateRegistration registration) {
         this.registration = registration;
         this.thread = new SupervisedThread(name, this::runOnce, this::handleFailure);
@@ -337,7 +337,10 @@ public final class StoreThread implements StoreLink {
         }
     }
 
-    /** Executes one request and returns the resulting row. An unlisted process may only read or release the row. */
+    /**
+     * Executes one request and returns the resulting row. A process that is not in the list of candidates may only read
+     * or release the row.
+     */
     private @Nullable RegisterRow executeChange(String election, ChangeRow change) throws IOException {
         RegisterRow next = change.next();
         try {

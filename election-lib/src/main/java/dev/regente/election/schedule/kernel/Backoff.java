@@ -26,7 +26,7 @@ final class Backoff {
         pause = new Pause(token, from, until);
     }
 
-    /** Returns whether a pause is in effect. A clock that is set back to before the pause ends it. */
+    /** Returns whether a pause is in effect. The pause ends early if the clock is set back to before its start. */
     boolean isPaused(long token, Instant now) {
         return pause != null
                 && pause.token() == token

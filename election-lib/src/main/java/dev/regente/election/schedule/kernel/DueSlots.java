@@ -16,13 +16,15 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
     /** The limit at which counting stops. */
     public static final int MAX_COUNTED = 10_000;
 
-    /** The fingerprint samples the schedule at this many times, which are spread over four years. */
+    /**
+     * The number of times at which {@link #computeFingerprint} samples the schedule, which are spread over four years.
+     */
     private static final int SAMPLES = 200;
 
     private static final Instant FIRST_SAMPLE = Instant.parse("2001-01-01T00:00:00Z");
     private static final Duration BETWEEN_SAMPLES = Duration.parse("P7DT5H17M11.3S");
 
-    /** Returns the first slot after this moment, or null. */
+    /** Returns the first slot that is later than {@code after}, or null. */
     public @Nullable Instant next(Instant after) {
         return schedule.apply(after);
     }
@@ -46,7 +48,7 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
         }
     }
 
-    /** Counts the slots between these moments, up to {@link #MAX_COUNTED}. */
+    /** Counts the slots between the two given times, up to {@link #MAX_COUNTED}. */
     public int countBetween(Instant after, Instant before) {
         int count = 0;
         Instant slot = next(after);

@@ -28,10 +28,13 @@ public interface JobNotices {
         onRunsMissed(count);
     }
 
-    /** Called when the previous leader had a different schedule, which has this fingerprint. */
+    /** Called when the previous leader had a different schedule, whose hash is {@code fingerprint}. */
     default void onScheduleMismatch(long fingerprint) {}
 
-    /** Called when an exactly-once job loses the slots between these times because its schedule has changed. */
+    /**
+     * Called when an exactly-once job loses the slots between {@code lastSlot} and {@code deployed} because its
+     * schedule has changed.
+     */
     default void onRunsLostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
 
     /** Called when the job cannot continue until the election issues a token above {@code stored}. */

@@ -10,7 +10,10 @@ public enum JobRule {
     CLAIM_BEFORE_WORK,
     /** Claim no slot if the last one was claimed under a larger token. */
     TOKENS_RISE,
-    /** Run an open slot only if it is this node's unconfirmed claim, or if the job repeats interrupted runs. */
+    /**
+     * Run an open slot only if this node has claimed it without getting a reply from the store, or if the job repeats
+     * interrupted runs.
+     */
     ONLY_OWN_OPEN_SLOT,
     /** Discard unconfirmed claims after another node has held the lock, because that node may have the same token. */
     OWN_ONLY_UNDER_OWN_LOCK,
@@ -26,6 +29,9 @@ public enum JobRule {
     LIMIT_OF_HOLDER,
     /** Leave the slot open when exactly-once work fails, so that it is retried. */
     FAILURE_LEAVES_OPEN,
-    /** While a job moves into a group, leave it to the leader with the larger token until a slot is late. */
+    /**
+     * While a deployment moves a job from one election to another, leave the job to the leader with the larger token
+     * until a slot is late.
+     */
     OUTBID_ONLY_WHEN_LATE
 }

@@ -5,7 +5,8 @@ package dev.regente.election.schedule.kernel;
  *
  * @param catchUp the maximum number of due slots to run; older ones are skipped
  * @param limitMillis how long the run lock stays valid without a heartbeat
- * @param waitsUntilLate whether a larger token may belong to another election that still runs the job
+ * @param waitsUntilLate whether this leader takes over from one with a larger fencing token only when a slot is late,
+ *     because that leader may belong to another election that still runs the job
  */
 public record JobSettings(
         Mode mode,

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of the rows that this node has read or written. A row may be stale, in which case the next compare-and-set on
- * it fails.
+ * A cache of a scheduled job's rows in its store, as this node has last read or written them. A row may be stale, in
+ * which case the next compare-and-set on it fails.
  */
 final class KnownRows {
     private final Map<RowKey, @Nullable Row> rows = new LinkedHashMap<>();

@@ -12,7 +12,10 @@ import org.jspecify.annotations.Nullable;
  * not agree.
  */
 public final class RunLock {
-    /** One poll counts for at most a third of the limit, because the store may have been down between polls. */
+    /**
+     * The time between two reads of the lock's row counts for at most a third of the limit, because the store may have
+     * been down between them.
+     */
     private static final int MIN_POLLS_BEFORE_EXPIRY = 3;
 
     private final long holder;

@@ -57,7 +57,7 @@ final class SlotGaps {
         return null;
     }
 
-    /** Returns the key of the gap that contains this time, or null if there is none. */
+    /** Returns the key of the gap that contains {@code now}, or null if there is none. */
     @Nullable
     RowKey findGapAt(Instant now) {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {

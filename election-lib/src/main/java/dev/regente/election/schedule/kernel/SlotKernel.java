@@ -134,7 +134,7 @@ public final class SlotKernel {
         this.scheduleChange = new ScheduleChange(rows, slots, notices);
     }
 
-    /** Begins a poll at this time of the wall clock. */
+    /** Begins a poll; {@code time} is the current wall-clock time. */
     public void beginPoll(JobSettings settings, Instant time) {
         poll = new Poll(settings, time);
         if (state instanceof MarkDeferred deferred) {
@@ -270,7 +270,10 @@ public final class SlotKernel {
         return createdAt.isAfter(poll.now) ? poll.now : createdAt;
     }
 
-    /** Returns the next step towards claiming the slot after the one in this row, or null if none can run now. */
+    /**
+     * Returns the next step towards claiming the slot after the one in the row {@code key}, or null if none can run
+     * now.
+     */
     private @Nullable Step claimNextSlot(RowKey key, long token, long millis) {
         Run last = (Run) rows.get(key);
         if (last.token() > token && !removed.contains(JobRule.TOKENS_RISE)) {
@@ -314,7 +317,7 @@ public final class SlotKernel {
         return lock.isHeld() || removed.contains(JobRule.LOCK_BEFORE_CLAIM);
     }
 
-    /** Returns the first slot after this moment that is not too old to catch up. It may not be due yet. */
+    /** Returns the first slot after {@code from} that is not too old to catch up. It may not be due yet. */
     private @Nullable Instant findFirstDue(Instant from) {
         Instant next = slots.next(from);
         if (next == null || next.isAfter(poll.now)) {

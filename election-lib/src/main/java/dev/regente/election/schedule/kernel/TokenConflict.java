@@ -11,8 +11,8 @@ import java.time.Instant;
  *
  * <p>Usually the leader has just been replaced and does not know it yet. If the conflict persists, tokens have
  * restarted from 1 because all nodes lost their data directories. A third case is a deployment that moves a job into a
- * group. Two elections then have a leader for the job, and each would take the job from the other with a larger token
- * every few seconds, so the group's leader waits until a slot is late.
+ * job group, which has its own election. Two elections then have a leader for the job, and each would take the job from
+ * the other with a larger token every few seconds, so the group's leader waits until a slot is late.
  */
 final class TokenConflict {
     private static final int REFUSALS_UNTIL_PERSISTENT = 3;
@@ -42,7 +42,10 @@ final class TokenConflict {
         refusedBy = 0;
     }
 
-    /** Returns the time after which the other election's leader is late: by then it should have changed this row. */
+    /**
+     * Returns the time after which the other election's leader is late: by then it should have updated the row
+     * {@code last}.
+     */
     static Instant computeTakeoverTime(Run last, DueSlots slots, Instant now) {
         if (last.slot().isAfter(now.plus(LONG_RUN))) {
             // The slot was claimed by a node whose clock was ahead.
