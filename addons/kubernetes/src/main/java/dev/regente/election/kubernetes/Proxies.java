@@ -67,8 +67,8 @@ final class Proxies {
     }
 
     /**
-     * Returns whether an entry of {@code NO_PROXY} matches this host and port. An entry is {@code *}, an address, a
-     * network, or a domain with its subdomains. A domain with a leading dot matches only the subdomains.
+     * Returns whether an entry of {@code NO_PROXY} matches the given host and port. An entry is {@code *}, an address,
+     * a network, or a domain with its subdomains. A domain with a leading dot matches only the subdomains.
      */
     private static boolean matchesNoProxyEntry(String entry, String host, int port) {
         Matcher parts = ENTRY.matcher(ADDRESS.matcher(entry).matches() ? "[" + entry + "]" : entry); // ::1 has no port

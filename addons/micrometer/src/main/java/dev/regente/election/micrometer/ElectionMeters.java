@@ -38,7 +38,7 @@ public final class ElectionMeters implements ElectionMetrics {
     private final Timer slack;
     private final Timer writes;
     private final Timer pauses;
-    /** Elections by name; an election that has its own node has an empty name. */
+    /** Elections by name; the name is empty if the node has only one election. */
     private final Map<String, Election> watched = new ConcurrentHashMap<>();
 
     /**
@@ -130,8 +130,8 @@ public final class ElectionMeters implements ElectionMetrics {
     }
 
     /**
-     * Registers a gauge of the election with this name. The gauge looks the election up on every reading, because the
-     * election may be replaced, and a registry keeps the first gauge that was registered under a name and tags.
+     * Registers a gauge of the election called {@code name}. The gauge looks the election up on every reading, because
+     * the election may be replaced, and a registry keeps the first gauge that was registered under a name and tags.
      */
     private void registerGauge(String meter, String description, String name, ToDoubleFunction<Election> value) {
         Gauge.builder(meter, watched, all -> value.applyAsDouble(all.get(name)))
@@ -173,7 +173,7 @@ public final class ElectionMeters implements ElectionMetrics {
         writes.record(nanos, TimeUnit.NANOSECONDS);
     }
 
-    /** Records the round-trip time of a heartbeat to this peer. */
+    /** Records the round-trip time of a heartbeat to {@code peer}. */
     @Override
     public void echo(int peer, long nanos) {
         registry.timer("regente.echo", tags.and("peer", Integer.toString(peer))).record(nanos, TimeUnit.NANOSECONDS);

@@ -22,7 +22,7 @@ public final class AlgorithmConverter implements ITypeConverter<Algorithm> {
                         .collect(Collectors.joining(" or ")));
     }
 
-    /** Returns the text that selects this algorithm on the command line: {@code bully} or {@code ring}. */
+    /** Returns the text that selects {@code algorithm} on the command line: {@code bully} or {@code ring}. */
     public static String word(Algorithm algorithm) {
         return algorithm.name().toLowerCase(Locale.ROOT);
     }

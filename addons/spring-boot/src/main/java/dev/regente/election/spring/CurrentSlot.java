@@ -23,7 +23,7 @@ public final class CurrentSlot {
 
     /**
      * Runs {@code call} while {@link #get} returns {@code slot}. Use it in a test, or to make up for a missed run.
-     * Nothing is recorded in the store.
+     * The call is not recorded as a scheduled run.
      */
     public static <X extends Exception> void runAs(Instant slot, Call<X> call) throws X {
         Instant outer = CurrentRun.slot().orElse(null);

@@ -46,7 +46,7 @@ record ElectionHealth(Optional<String> downReason, Map<String, Object> details) 
         return of(election, known ? Optional.empty() : Optional.of("no leader is known"));
     }
 
-    /** Returns this result, or DOWN if a component does not stop. */
+    /** Returns this result, or DOWN if a leader-only component has failed to stop in time. */
     ElectionHealth withStuckComponents(@Nullable LeaderOnlyComponents components) {
         return components == null ? this : new ElectionHealth(downReason.or(components::whyStuck), details);
     }

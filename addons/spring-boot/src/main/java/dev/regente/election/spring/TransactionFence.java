@@ -11,9 +11,9 @@ package dev.regente.election.spring;
  * }
  * }</pre>
  *
- * <p>Call {@code atCommit} before the transaction reads anything. The first call under a token stores that token, so
- * that older leaders commit nothing afterwards; it waits for at most twice {@code regente.fence-timeout}. The fence
- * takes no lock until the commit, so the transaction may be idle for any length of time before it commits. A call
+ * <p>Call {@code atCommit} before the transaction reads anything. The first call under a fencing token stores that
+ * token, so that older leaders commit nothing afterwards; it waits for at most twice {@code regente.fence-timeout}. The
+ * fence takes no lock until the commit, so the transaction may be idle for any length of time before it commits. A call
  * during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once.
  *
  * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.

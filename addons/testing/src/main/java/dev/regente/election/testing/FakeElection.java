@@ -126,7 +126,7 @@ public final class FakeElection implements LeaderElection {
         return loseLeader(RevokeReason.QUORUM_LOST);
     }
 
-    /** Leaves the cluster without a leader. A leadership of this node ends for this reason. */
+    /** Leaves the cluster without a leader. A leadership of this node ends with the given reason. */
     public synchronized FakeElection loseLeader(RevokeReason reason) {
         endLeadership(leaderlessState(), reason);
         return this;

@@ -70,7 +70,7 @@ final class LeaderOnlyComponent {
         return stopRequest.getCount() > 0;
     }
 
-    /** Returns whether a start has succeeded in this leadership. */
+    /** Returns whether the bean has started successfully in the current leadership. */
     boolean hasStarted() {
         return shouldRun() && hasStarted;
     }

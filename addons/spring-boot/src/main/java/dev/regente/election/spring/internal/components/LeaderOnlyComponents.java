@@ -249,8 +249,8 @@ public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBea
                 + " If it is elected again, it stays the leader and keeps retrying");
         hasSteppedDown = true;
         group.drainBeforeStepDown(lead);
-        // Followers without a connection notice the change only when they read the lease store, three or four times in
-        // a lease.
+        // Followers without a connection to this node notice the step-down only when they read the lease store, which
+        // they do three or four times per lease.
         Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;
         election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
     }

@@ -159,8 +159,8 @@ public final class ListenerContainer implements SmartLifecycle, ApplicationListe
             runWhenIdle(onEnd);
         } else {
             container.stop(() -> runWhenIdle(onEnd));
-            // RabbitMQ's direct container does not call back in that case either, and only its field "started" reveals
-            // it.
+            // RabbitMQ's direct container also never calls back if it is stopped before its first consumer runs. Only
+            // its field "started" reveals that case.
             boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
             DirectFieldAccessor fields = new DirectFieldAccessor(container);
             if (isDirect

@@ -27,9 +27,9 @@ import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.FixedBackOff;
 
 /**
- * Configures listener containers to return a message to its broker when a fencing check has refused its handler.
- * Nothing is wrong with such a message, so it must not use up the application's retries, after which it would be
- * dropped or become a dead letter.
+ * Configures listener containers to return a message to its broker when the message's handler was refused by a fencing
+ * check, because this instance is no longer the leader. Nothing is wrong with such a message, so it must not use up the
+ * application's retries, after which it would be dropped or become a dead letter.
  */
 final class MessageRequeuing {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();

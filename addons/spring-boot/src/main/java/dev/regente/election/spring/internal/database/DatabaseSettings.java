@@ -20,8 +20,9 @@ import javax.sql.DataSource;
 import org.springframework.core.env.Environment;
 
 /**
- * Creates the lease store, the slot store and the fencing guards on the application's database, as properties such as
- * {@code regente.schema} configure them. Slots and guards also work when the starter does not create the election.
+ * Creates the lease store, the store for scheduled runs (<em>slots</em>) and the fencing guards on the application's
+ * database, as properties such as {@code regente.schema} configure them. The last two also work when the starter
+ * does not create the election.
  */
 public record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
     /** The properties that name the application's schema. Its migrations may have created Regente's tables there. */
@@ -29,7 +30,10 @@ public record DatabaseSettings(NodeSettings settings, ApplicationDatabase databa
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
     private static final String HIBERNATE_SCHEMA = "spring.jpa.properties.hibernate.default_schema";
-    /** The key of the rows that are written to check dedicated connections. */
+    /**
+     * The key of the test rows that are written to check that Regente's dedicated connections reach the same tables as
+     * the application's pool.
+     */
     private static final String CHECK_KEY = "regente-connection-check";
 
     public DatabaseSettings(Environment environment, ApplicationDatabase database) {

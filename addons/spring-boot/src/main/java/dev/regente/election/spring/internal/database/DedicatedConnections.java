@@ -44,7 +44,9 @@ public final class DedicatedConnections implements AutoCloseable {
     /** The dedicated pool once it has passed its check; null while the application's pool is used. */
     private final AtomicReference<@Nullable HikariCopy> checked = new AtomicReference<>();
 
-    /** Set during {@link #callOnDedicated}, also on the threads that the lease store starts for its statements. */
+    /**
+     * Set during {@link #callOnDedicated}, and inherited by the threads that the lease store starts for its statements.
+     */
     private final ThreadLocal<Boolean> forcesDedicated = new InheritableThreadLocal<>();
 
     private volatile @Nullable HikariCopy copy;

@@ -70,8 +70,8 @@ public sealed class HikariCopy extends HikariDataSource {
             }
         }
         if (!isKept) {
-            // Regente's statements do not need serializable isolation. At that level, a heartbeat of the run lock would
-            // abort the job's own transaction.
+            // Regente's statements do not need serializable isolation. At that level, a heartbeat that renews a
+            // scheduled job's lock would abort that job's own transaction.
             copy = create(original, purpose, maxSize);
             copy.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         }

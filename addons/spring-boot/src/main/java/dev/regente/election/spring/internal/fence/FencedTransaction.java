@@ -33,7 +33,7 @@ final class FencedTransaction implements TransactionSynchronization {
 
     private @Nullable RuntimeException refusal;
 
-    /** Checks the token and locks the guard's row. */
+    /** Checks the token, and locks the database row that stores the resource's highest token. */
     @FunctionalInterface
     interface Check {
         /**
@@ -51,7 +51,7 @@ final class FencedTransaction implements TransactionSynchronization {
     }
 
     /**
-     * Registers a new instance with the current transaction, which has this connection.
+     * Registers a new instance with the current transaction, whose connection is in {@code holder}.
      *
      * @param markRollbackOnly marks the transaction as rollback-only through its manager, and returns false if no
      *     manager was found

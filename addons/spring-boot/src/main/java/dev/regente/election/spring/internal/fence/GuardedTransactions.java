@@ -80,8 +80,9 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
     }
 
     /**
-     * Opens the dedicated connection. Migrations have run by now, and the pool still has a free connection for the
-     * check, which it may lack when the first token is registered.
+     * Opens the dedicated connection. Migrations have run by now, and the application's pool still has a free
+     * connection, which is needed to check that the dedicated connection reaches the same tables. The pool may have
+     * none left when the first token is registered.
      */
     @Override
     public void afterSingletonsInstantiated() {
@@ -156,7 +157,7 @@ public final class GuardedTransactions implements TransactionFence, SmartInitial
         return jdbc.execute((Connection unused) -> step.run());
     }
 
-    /** Stores the token for the resource on another connection, unless this token is already registered. */
+    /** Stores the token for the resource on another connection, unless {@code token} is already registered. */
     private long registerToken(JdbcGuard guard, String resource, Connection connection, long token)
             throws SQLException {
         List<String> row = Arrays.asList(

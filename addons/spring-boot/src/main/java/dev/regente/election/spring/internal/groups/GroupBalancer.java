@@ -22,8 +22,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spreads job groups over the instances. The <em>load</em> of an instance is the number of groups that it leads, the
- * main one included.
+ * Spreads job groups (sets of scheduled jobs that have their own election) over the application's instances. The
+ * <em>load</em> of an instance is the number of groups that it leads, counting the leadership of the application's own
+ * election as one group.
  *
  * <p>Each group has a row in the slot store (the store for scheduled runs), which its candidates read once per lease.
  * The leader <em>offers</em> the group by writing its load there. A candidate whose load is lower by two or more
@@ -93,8 +94,9 @@ final class GroupBalancer {
     }
 
     /**
-     * The content of a group's row: an offer, or a claim with a random number. It is stored in the columns of a slot,
-     * which is a released format.
+     * The content of a group's row: an offer or a claim. In a claim, {@code claimant} is a random number by which the
+     * claiming instance recognises its own claim. The row reuses a slot's columns, because the published table format
+     * cannot change.
      */
     private record Bid(long load, boolean isClaim, long claimant) {
         static Bid offer(long load) {

@@ -56,7 +56,8 @@ public final class JobGroup {
     }
 
     /**
-     * Prevents new work for the rest of this leadership, and waits for running work to end. The caller then steps down.
+     * Prevents new work for the rest of the leadership {@code lead}, and waits for running work to end. The caller then
+     * steps down.
      */
     public void drainBeforeStepDown(Lead lead) {
         work.pauseForRestOf(lead);
@@ -76,7 +77,7 @@ public final class JobGroup {
 
     /** Waits until running work has ended. Returns the names of the work that is still running after {@code atMost}. */
     private List<String> awaitEnd(Duration atMost) {
-        // Usually the running work is only a poll that finds nothing due.
+        // Usually the running work is only a brief periodic check that finds no job due.
         work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
         List<String> names = work.names();
         if (!names.isEmpty()) {

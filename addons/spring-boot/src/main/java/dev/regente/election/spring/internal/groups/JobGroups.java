@@ -58,8 +58,8 @@ public final class JobGroups {
     }
 
     /**
-     * Returns the named group, and creates it if necessary. Returns the main group if the name is empty, or if groups
-     * cannot have elections, as with a fake election.
+     * Returns the named group, and creates it if necessary. Returns the {@linkplain #main main group} if the name is
+     * empty, or if groups cannot have elections, as with a fake election.
      *
      * @param isScheduled whether this instance schedules the job for which the group is requested
      */

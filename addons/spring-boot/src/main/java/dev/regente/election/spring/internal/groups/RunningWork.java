@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the {@link LeaderOnly} work that is running in one group. Before a graceful shutdown or leadership transfer,
- * it lets the caller pause new work and wait for running work to end. Thread-safe.
+ * Tracks the {@link LeaderOnly} work that is running in one job group, which is the work that shares one election.
+ * Before a graceful shutdown or leadership transfer, it lets the caller pause new work and wait for running work to
+ * end. Thread-safe.
  */
 public final class RunningWork {
     private static final long RECHECK_NANOS = 500_000_000;
@@ -67,7 +68,7 @@ public final class RunningWork {
         pendingTransfers--;
     }
 
-    /** Pauses new work for the rest of this leadership. */
+    /** Pauses new work for the rest of the leadership {@code lead}. */
     synchronized void pauseForRestOf(Lead lead) {
         endingLead = lead;
     }

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a scheduled method without fixed times, such as one with {@code fixedDelay}, from running while a former leader
- * still runs it. Each call of the scheduler takes a {@link JobLock} first.
+ * still runs it. Each call from the scheduler takes a {@link JobLock} first.
  */
 public final class ExclusiveCalls {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
@@ -45,8 +45,8 @@ public final class ExclusiveCalls {
     }
 
     /**
-     * Checks once whether the table exists. Followers do this, so that an error just after their election is not
-     * mistaken for a missing table.
+     * Checks once whether the database table that stores the lock exists. Followers do this, so that an error just
+     * after their election is not mistaken for a missing table.
      */
     public void lookForTableOnce() {
         if (!hasLookedForTable) {

@@ -65,7 +65,7 @@ public final class JobFactory {
     }
 
     /**
-     * Creates the jobs of these methods.
+     * Creates the jobs of the methods in {@code added}.
      *
      * @param all all scheduled methods of the application, which are needed to choose unique names
      * @param isScheduling whether scheduling is enabled in the application
@@ -111,7 +111,8 @@ public final class JobFactory {
         Map<LeaderOnlyMethod, String> replaced =
                 store instanceof JdbcSlots database ? SimilarNames.renameCollisions(named, all, database) : Map.of();
         named.forEach(method -> method.setJob(createJob(method, schedules.get(method), store)));
-        // Instances that do not have the similarly named job yet still use the old name.
+        // Keep the former name of a job that was renamed because of a name collision. Instances that do not have the
+        // colliding job yet still use that name.
         replaced.forEach((method, name) -> method.job().renamedFrom(name));
         added.stream()
                 .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))

@@ -194,8 +194,8 @@ public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLi
     }
 
     /**
-     * Runs the scheduled runs (slots) that are due, for a call of the scheduler. The last failure is thrown to the
-     * scheduler if no other advice could catch it; all others are passed to its error handler.
+     * Handles a call from the scheduler by performing the scheduled runs (slots) that are due. The last failure is
+     * thrown to the scheduler if no other advice could catch it; all others are passed to its error handler.
      */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDueSlots(method);

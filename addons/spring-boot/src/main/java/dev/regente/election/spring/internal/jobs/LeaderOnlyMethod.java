@@ -165,7 +165,7 @@ public final class LeaderOnlyMethod {
         return reports;
     }
 
-    /** Returns whether this exception is passed to the scheduler's {@code ErrorHandler}, which logs it. */
+    /** Returns whether {@code failure} is passed to the scheduler's {@code ErrorHandler}, which logs it. */
     @SuppressWarnings("ReferenceEquality")
     boolean isReportedToSpring(Throwable failure) {
         return failure == lastReported;
@@ -256,7 +256,7 @@ public final class LeaderOnlyMethod {
         }
     }
 
-    /** Repeats a call of the scheduler that found another run in progress. */
+    /** Repeats a call from the scheduler that found another run in progress. */
     void callAgain() {
         CALLED_AGAIN.set(this);
         try {

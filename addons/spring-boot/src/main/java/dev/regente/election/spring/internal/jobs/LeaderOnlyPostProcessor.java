@@ -110,7 +110,7 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
         return proxy;
     }
 
-    /** Returns whether this is a {@link Bean} method. The annotation then marks the bean, not the method. */
+    /** Returns whether {@code method} is a {@link Bean} method. The annotation then marks the bean, not the method. */
     private static boolean createsComponent(Method method) {
         return AnnotatedElementUtils.hasAnnotation(method, Bean.class);
     }

@@ -14,7 +14,7 @@ import org.springframework.scheduling.support.ScheduledTaskObservationDocumentat
 
 /**
  * Records Spring's observation {@code tasks.scheduled.execution} once for each actual run of a job, instead of once for
- * each call of the scheduler. It requires Spring 6.1 or later.
+ * each call from the scheduler. It requires Spring 6.1 or later.
  */
 final class RunObservations {
     private RunObservations() {}

@@ -159,8 +159,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
     }
 
     /**
-     * Restarts the timeout of the current transaction. Beginning a new transaction instead would lose what advice has
-     * written in this one.
+     * Restarts the timeout of the current transaction. Beginning a new transaction instead would lose the writes that
+     * AOP advice has already made in the current one.
      */
     private void restartTimeout() {
         if (timeoutSeconds() == TransactionDefinition.TIMEOUT_DEFAULT) {
