@@ -42,7 +42,7 @@ class DemoCommandIT {
         "--port, 65534, --port must be between 1 and 65533",
         "--seconds, 5, --seconds must be between 10 and 3600",
         "--rate, 0, --rate must be between 1 and 5000",
-        "--algorithm, raft, is not an algorithm: bully or ring",
+        "--algorithm, raft, is not an algorithm: use bully or ring",
         "--lang, xx, --lang must be pt or en"
     })
     void invalidCommandLineIsRejectedInOneLine(String option, String value, String message) {

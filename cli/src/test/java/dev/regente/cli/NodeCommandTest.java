@@ -45,7 +45,7 @@ class NodeCommandTest {
                 "--id 1 --peers PEERS --volatile --data DIR | not both",
                 "--id 1 --peers PEERS --volatile --lease 100ms | 100 ms",
                 "--id 1 --peers PEERS --volatile --timeout 5 | '5' is not a duration",
-                "--id 1 --peers PEERS --volatile --preemption eager | 'eager' is not a policy",
+                "--id 1 --peers PEERS --volatile --preemption eager | 'eager' is not a preemption policy",
                 "--id 1 --peers PEERS --volatile --preemption after-stable:x | 'x' is not a duration",
                 "--id 1 --peers PEERS --volatile --role king | 'king' is not a role",
                 "--id 1 --peers PEERS --volatile --safety total | 'total'",

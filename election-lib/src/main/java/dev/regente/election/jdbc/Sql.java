@@ -87,12 +87,13 @@ public final class Sql {
             // Check the duration as well as the warning, because client_min_messages can hide the warning.
             if (dialect != Dialect.SQLITE && NanoClock.nanos() - began >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
                 throw new SQLTimeoutException("a write took more than " + LIMIT_SECONDS
-                        + " s and may not be replicated: does the database wait for a synchronous standby?");
+                        + " s and may not have been replicated. Check whether the database is waiting for a"
+                        + " synchronous standby");
             }
             SQLWarning warning = dialect == Dialect.POSTGRESQL ? statement.getWarnings() : null;
             for (; warning != null; warning = warning.getNextWarning()) {
                 if (WARNING.equals(warning.getSQLState())) {
-                    throw new SQLException("a write may not be replicated: " + warning.getMessage(), warning);
+                    throw new SQLException("a write may not have been replicated: " + warning.getMessage(), warning);
                 }
             }
             return result;

@@ -154,11 +154,10 @@ public final class Transaction {
             cause = e;
         }
         throw new SQLException(
-                "the transaction ended during its work, and is not committed. Either the work caught an error that"
-                        + " aborts it, such as a deadlock or, on PostgreSQL, any error: then nothing was written; "
-                        + "let the"
-                        + " error pass, or use a savepoint. Or the work committed, rolled back or ran DDL: then what it"
-                        + " committed stays"
+                "the transaction ended during its work, and is not committed. If your code caught an error that"
+                        + " aborts a transaction (a deadlock or, on PostgreSQL, any error), nothing was written:"
+                        + " rethrow such errors, or use a savepoint. If your code committed, rolled back or ran DDL,"
+                        + " whatever it committed stays in the database"
                         + (cause == null ? "" : " (" + Sql.extractFirstLine(cause) + ")"),
                 ENDED,
                 cause);

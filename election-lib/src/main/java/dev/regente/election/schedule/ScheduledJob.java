@@ -193,7 +193,8 @@ public final class ScheduledJob {
      */
     public ScheduledJob catchesUp(int atMost) {
         if (atMost < 1) {
-            throw new IllegalArgumentException("the number of slots to catch up must be 1 or more, not " + atMost);
+            throw new IllegalArgumentException(
+                    "the number of missed runs to catch up must be 1 or more, not " + atMost);
         }
         maxCatchUp = atMost;
         return this;

@@ -16,7 +16,7 @@ public final class AlgorithmConverter implements ITypeConverter<Algorithm> {
                 return algorithm;
             }
         }
-        throw new TypeConversionException("'" + text + "' is not an algorithm: "
+        throw new TypeConversionException("'" + text + "' is not an algorithm: use "
                 + Arrays.stream(Algorithm.values())
                         .map(AlgorithmConverter::word)
                         .collect(Collectors.joining(" or ")));

@@ -10,8 +10,8 @@ public final class MemberOptions {
             split = ",",
             paramLabel = "N",
             description = {
-                "Only the certificates with these numbers may add, remove and move members (default: all, except those of",
-                "removed nodes). Use the same value on all nodes."
+                "Node numbers whose TLS certificates may be used to add, remove and move members (default: all, except",
+                "those of removed nodes). Use the same value on all nodes."
             })
     private int[] changedBy;
 

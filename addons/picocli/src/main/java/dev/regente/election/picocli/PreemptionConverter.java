@@ -28,7 +28,7 @@ public final class PreemptionConverter implements ITypeConverter<Preemption> {
             case "manual" -> Preemption.manual();
             default ->
                 throw new TypeConversionException(
-                        "'" + text + "' is not a policy: use sticky, manual or after-stable:3s");
+                        "'" + text + "' is not a preemption policy: use sticky, manual or after-stable:3s");
         };
     }
 }

@@ -23,8 +23,8 @@ public final class SecurityOptions {
             names = "--tls-cert",
             paramLabel = "FILE",
             description = {
-                "The certificate of this node, in PEM: nodes talk over mutual TLS 1.3. It names the node",
-                "by URI:regente://CLUSTER/ID. With --tls-password, a PKCS #12 file that also holds the key."
+                "This node's certificate, in PEM; turns on mutual TLS 1.3 between nodes. It must name the node as",
+                "URI:regente://CLUSTER/ID. With --tls-password, give a PKCS #12 file that also holds the private key."
             })
     private Path tlsCert;
 
@@ -43,7 +43,7 @@ public final class SecurityOptions {
             description = "The CA certificates that issued the certificates of the nodes, in PEM.")
     private Path tlsCa;
 
-    @Option(names = "--insecure", description = "Let unencrypted traffic leave this machine.")
+    @Option(names = "--insecure", description = "Allow unencrypted connections to other machines.")
     private boolean insecure;
 
     /**

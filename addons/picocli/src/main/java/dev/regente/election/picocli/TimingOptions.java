@@ -18,23 +18,24 @@ public final class TimingOptions {
             names = "--heartbeat",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Time between two heartbeats of the leader (100ms, or a fifth of a shorter --timeout).")
+            description = "Time between two heartbeats of the leader (default: 100ms, or a fifth of --timeout if that"
+                    + " is shorter).")
     private Duration heartbeat;
 
     @Option(
             names = "--timeout",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description =
-                    "Suspect a leader that is silent for this long (500ms, or five heartbeats if that is longer).")
+            description = "How long the leader may be silent before it is suspected to have failed (default: 500ms,"
+                    + " or five heartbeats if that is longer).")
     private Duration timeout;
 
     @Option(
             names = "--lease",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description =
-                    "Length of the leader's lease, at the safety level leased (500ms, or five heartbeats if that is longer).")
+            description = "Length of the leader's lease, at the safety level 'leased' (default: 500ms, or five"
+                    + " heartbeats if that is longer).")
     private Duration lease;
 
     /** Returns the time between two heartbeats of a leader. */

@@ -103,8 +103,8 @@ class NodeOptionsTest {
             delimiter = '|',
             value = {
                 "--heartbeat 5 | '5' is not a duration such as 500ms",
-                "--algorithm raft | 'raft' is not an algorithm: bully or ring",
-                "--preemption eager | 'eager' is not a policy: use sticky, manual or after-stable:3s",
+                "--algorithm raft | 'raft' is not an algorithm: use bully or ring",
+                "--preemption eager | 'eager' is not a preemption policy: use sticky, manual or after-stable:3s",
                 "--preemption after-stable:soon | 'soon' is not a duration",
                 "--preemption after-stable:0s | the hold-down must be positive, not 0 ns",
                 "--preemption after-stable:9999h | the hold-down must be at most 365 days, not 416",

@@ -129,7 +129,7 @@ class KubernetesJobsIT {
     @CsvSource({
         "regente.peers, 1=127.0.0.1:0, regente.kubernetes=true and regente.peers are both set",
         "regente.database, true, regente.kubernetes=true and regente.database are both set",
-        "spring.application.name, '', needs a name that tells this application from others in the same namespace",
+        "spring.application.name, '', needs a name that distinguishes this application from others in the same namespace",
         "any, '', kubeconfig does not exist"
     })
     void wrongSettingIsNamed(String name, String value, String message) {

@@ -187,7 +187,7 @@ public final class StoreThread implements StoreLink {
         Explanation answer = problem == null ? state : state.with(store.replace(' ', '-'), problem);
         String obstacle = registration.obstacle;
         answer = obstacle == null ? answer : answer.with("waits", obstacle);
-        String slower = "no other candidate is connected, so that only the " + store + " shows a failed leader";
+        String slower = "no other candidate is connected, so only the " + store + " shows a failed leader";
         return isAlone ? answer.with("slower", slower) : answer;
     }
 

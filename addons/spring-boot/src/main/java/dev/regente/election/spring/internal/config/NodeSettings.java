@@ -99,8 +99,8 @@ public record NodeSettings(Environment environment) {
         if (application.isBlank()) {
             throw new SettingException(
                     usesDatabase()
-                            ? "regente.database=true needs a name that tells this application from others in the same database"
-                            : "regente.kubernetes=true needs a name that tells this application from others in the same namespace",
+                            ? "regente.database=true needs a name that distinguishes this application from others in the same database"
+                            : "regente.kubernetes=true needs a name that distinguishes this application from others in the same namespace",
                     "set spring.application.name, or regente.cluster");
         }
         return application;
