@@ -38,7 +38,7 @@ public final class ElectionMeters implements ElectionMetrics {
     private final Timer slack;
     private final Timer writes;
     private final Timer pauses;
-    /** Elections by name; the name is empty if the node has only one election. */
+    /** Elections by name; the name is empty for a standalone election, which has a node of its own. */
     private final Map<String, Election> watched = new ConcurrentHashMap<>();
 
     /**

@@ -43,7 +43,7 @@ public final class SecurityOptions {
             description = "The CA certificates that issued the certificates of the nodes, in PEM.")
     private Path tlsCa;
 
-    @Option(names = "--insecure", description = "Allow unencrypted connections to other machines.")
+    @Option(names = "--insecure", description = "Allow unencrypted connections to and from other machines.")
     private boolean insecure;
 
     /**

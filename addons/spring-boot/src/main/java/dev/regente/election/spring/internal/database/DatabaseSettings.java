@@ -21,8 +21,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Creates the lease store, the store for scheduled runs (<em>slots</em>) and the fencing guards on the application's
- * database, as properties such as {@code regente.schema} configure them. The last two also work when the starter
- * does not create the election.
+ * database, as properties such as {@code regente.schema} configure them. The slot store and the guards also work when
+ * the starter does not create the election.
  */
 public record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
     /** The properties that name the application's schema. Its migrations may have created Regente's tables there. */
