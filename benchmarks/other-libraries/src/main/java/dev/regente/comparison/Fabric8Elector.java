@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
-/** A candidate in fabric8's leader election. Lease, renew deadline and retry period have Kubernetes' default ratio, 15:10:2. */
+/**
+ * A candidate in fabric8's leader election. The lease duration, renew deadline and retry period have Kubernetes'
+ * default ratio, 15:10:2.
+ */
 public final class Fabric8Elector {
     private Fabric8Elector() {}
 

@@ -12,8 +12,9 @@ import org.jgroups.stack.ProtocolStack;
 import org.jgroups.util.UUID;
 
 /**
- * A JGroups member with the TCP stack that JGroups ships, and the same timeouts as the other libraries. The first member of the
- * view is the coordinator. A suspected member has one heartbeat's time to answer before it is expelled.
+ * A benchmark node that joins a JGroups cluster. It uses the TCP stack that JGroups ships, with the same timeouts as
+ * the other libraries in the comparison. The first member of the view is the coordinator. A suspected member has one
+ * heartbeat interval to respond before it is expelled.
  */
 public final class JGroupsMember {
     private static final int JOIN_MILLIS = 500;

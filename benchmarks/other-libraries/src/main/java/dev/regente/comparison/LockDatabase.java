@@ -8,14 +8,17 @@ import java.sql.Statement;
 import java.time.Duration;
 
 /**
- * The database for libraries that elect a leader with a database lock. Their programs take the arguments of
- * {@link Peer}, then the JDBC URL and the lease in milliseconds. The holder of the lock renews it three times per lease
- * period, as Regente does.
+ * The database for libraries that elect a leader with a database lock. The benchmark programs for these libraries take
+ * the arguments of {@link Peer}, then the JDBC URL and the lease in milliseconds. The holder of the lock renews it
+ * three times per lease period, as Regente does.
  */
 record LockDatabase(HikariDataSource source, Duration lease) {
     private static final int CONNECTIONS = 2;
 
-    /** Connects, and creates the table of the locks. */
+    /**
+     * Connects to the database and creates the lock table; {@code table} is its name followed by its column
+     * definitions.
+     */
     static LockDatabase open(String[] args, String table) throws SQLException {
         HikariConfig config = new HikariConfig();
         config.setJdbcUrl(args[5]);

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * One measured node: its arguments, and the events that it prints for the benchmark. Every program takes the arguments
- * {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY HEARTBEAT-MS TIMEOUT-MS}.
+ * Holds the command-line arguments of one node in the failover benchmark, and prints its election events for the
+ * benchmark to read. Every node program takes the arguments {@code ID 1=HOST:PORT,2=HOST:PORT,... DIRECTORY
+ * HEARTBEAT-MS TIMEOUT-MS}.
  */
 record Peer(int id, List<String> addresses, String directory, int heartbeatMillis, int timeoutMillis) {
 

@@ -9,8 +9,9 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.jdbc.JdbcLockProvider;
 
 /**
- * An instance that counts as the leader while it holds a ShedLock lock, because ShedLock has no leader election. Three
- * times per lease period, the instance extends the lock or tries to acquire it as a scheduled job would.
+ * A benchmark node that uses ShedLock. ShedLock has no leader election, so an instance counts as the leader while it
+ * holds a lock. Three times per lease period, the instance extends the lock or tries to acquire it as a scheduled job
+ * would.
  */
 public final class ShedLockInstance {
     private static final String TABLE =

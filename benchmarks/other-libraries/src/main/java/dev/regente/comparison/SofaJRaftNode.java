@@ -14,7 +14,7 @@ import java.nio.file.Path;
 
 /** A SOFAJRaft node that appends no entries and reports the leader of the group. Its log and its vote are on disk. */
 public final class SofaJRaftNode {
-    /** The maximum random delay that SOFAJRaft adds to the election timeout. Its default would be one second. */
+    /** The maximum random delay that SOFAJRaft adds to the election timeout. SOFAJRaft's default is one second. */
     private static final int MAX_ELECTION_DELAY_MILLIS = 300;
 
     private SofaJRaftNode() {}

@@ -46,7 +46,10 @@ public final class BareNode {
     private static final byte WRITE_AND_REPLY = 4;
     private static final byte REPLY = 5;
 
-    /** The steps of a successor. Each begins when a majority has answered the request of the previous step. */
+    /**
+     * The steps that a successor takes to become the leader. Each step begins when a majority has answered the request
+     * of the previous step.
+     */
     private enum Step {
         IDLE,
         PRE_VOTE,
@@ -65,7 +68,10 @@ public final class BareNode {
     private int leader;
     private Step step = Step.IDLE;
 
-    /** The number of the successor's last request, and how many nodes have answered it, including this one. */
+    /**
+     * The sequence number of this node's last request as a successor. {@link #answers} counts the nodes that have
+     * answered it, including this node.
+     */
     private int request;
 
     private int answers;

@@ -39,8 +39,8 @@ final class ClusterOptions {
     }
 
     /**
-     * Returns the number of nodes. Throws if several sizes or algorithms were given, for benchmarks that cannot compare
-     * them.
+     * Returns the number of nodes. Throws if the user gave several cluster sizes or algorithms. Benchmarks that measure
+     * only one configuration call this method.
      */
     int requireSingleSize() {
         validate();

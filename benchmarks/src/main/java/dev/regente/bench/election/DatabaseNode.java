@@ -27,8 +27,8 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * One of the processes that {@link DatabaseBench} starts. The processes share only a database. Each process polls
- * whether it is the leader, and prints {@code lead TOKEN FROM UNTIL} for each interval in which it was the leader. As
- * the leader it writes its token to a table that rejects stale fencing tokens.
+ * whether it is the leader, and prints a line {@code lead TOKEN FROM UNTIL} with its fencing token for each interval in
+ * which it was the leader. As the leader it writes its token to a table that rejects stale fencing tokens.
  *
  * <p>Arguments: the JDBC URL of the database, the safety level, and the lease in milliseconds.
  */
@@ -36,13 +36,13 @@ public final class DatabaseNode {
     /** The table that stores the fencing token of each write, in the order of the writes. */
     static final String WORK_TABLE = "bench_work";
 
-    /** The command that cuts the connections with the other instances. */
+    /** The command on standard input that cuts the connections with the other instances. */
     static final String CUT = "cut";
 
-    /** The command that restores the connections with the other instances. */
+    /** The command on standard input that restores the connections with the other instances. */
     static final String JOIN = "join";
 
-    /** The command that exhausts the connection pool for a while. */
+    /** The command on standard input that exhausts the connection pool for a while. */
     static final String BUSY = "busy";
 
     private static final JdbcGuard GUARD = JdbcGuard.of("bench");

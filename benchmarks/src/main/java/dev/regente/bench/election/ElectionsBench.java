@@ -156,7 +156,10 @@ public final class ElectionsBench extends Measurement {
                 .toList();
     }
 
-    /** Waits until all nodes but {@code except} agree on the leader of every election. Returns false if they do not. */
+    /**
+     * Waits until all nodes but {@code except} agree on the leader of every election. Returns false if they do not
+     * agree within two minutes.
+     */
     private boolean awaitAgreement(NodeCluster cluster, int count, int except) throws InterruptedException {
         boolean agree = cluster.awaitLeaders(count, cluster.nodesExcept(except), except, Duration.ofMinutes(2));
         if (!agree) {

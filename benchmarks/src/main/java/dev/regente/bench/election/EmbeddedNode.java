@@ -19,7 +19,8 @@ import java.util.Locale;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * A program that embeds the library as the guide shows it, and prints each change of the leader as a line of JSON.
+ * A program that embeds the election library as a typical application would, and prints each change of the leader as a
+ * line of JSON.
  *
  * <p>Arguments: the node id, all addresses, the data directory, the algorithm, the safety level, the number of named
  * elections, and then heartbeat, timeout and lease in milliseconds.
@@ -32,7 +33,10 @@ public final class EmbeddedNode {
     /** The value of the "number of named elections" argument that selects a single unnamed election. */
     static final int ONE_ELECTION = 0;
 
-    /** The URL prefix that selects the Kubernetes Leases of {@code KUBECONFIG}. The path of a shared key may follow. */
+    /**
+     * The URL prefix that selects Kubernetes Leases, in the cluster that {@code KUBECONFIG} names, as the lease store.
+     * The path of a file with the nodes' shared secret key may follow the prefix.
+     */
     static final String KUBERNETES = "kubernetes:";
 
     private static final String DATABASE = "jdbc:";

@@ -110,8 +110,8 @@ public final class FailoverBench extends Measurement {
     }
 
     /**
-     * Returns the text above the first table. A comparison with other libraries explains leadership transfers and the
-     * baseline programs ({@link BareNode}) only if they are measured.
+     * Returns the paragraph above the first table of the report. If other libraries are compared, the paragraph
+     * mentions leadership transfers and the baseline programs ({@link BareNode}) only if these are measured.
      */
     private String buildExplanation() {
         boolean handOffs = libraries.isEmpty() || modes.contains("hand-off");

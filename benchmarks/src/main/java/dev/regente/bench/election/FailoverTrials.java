@@ -54,7 +54,7 @@ final class FailoverTrials implements AutoCloseable {
     /** The slowest failovers, with the events that the nodes reported during them. */
     final SlowTrials slow = new SlowTrials();
 
-    /** Times until a resumed leader reported that it no longer leads. */
+    /** The times until a paused leader, after it was resumed, reported that it no longer leads. */
     final Timings stepDownTimes = new Timings();
 
     /** The number of trials after which a node reported yet another leader within half a second. */
@@ -63,7 +63,10 @@ final class FailoverTrials implements AutoCloseable {
     /** The number of trials in which no new leader was elected within the time limit. */
     int failed;
 
-    /** How many resumed leaders reported a result of {@code isLeader()}, and how many of those were wrongly true. */
+    /**
+     * The number of former leaders that called {@code isLeader()} right after a pause. {@link #wrongProbeResults}
+     * counts the calls that wrongly returned true.
+     */
     int probeResults;
 
     int wrongProbeResults;

@@ -107,7 +107,7 @@ public final class IdleBench extends Measurement {
         }
     }
 
-    /** Returns the processor time of the leader and of the followers as two table cells. */
+    /** Formats the processor time of the leader and the mean of the followers as two table cells. */
     private static String formatCpuCellsByRole(int leader, List<ProcessCost> before, List<ProcessCost> after) {
         if (leader == 0) {
             return "- | -";

@@ -13,11 +13,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 
-/** Runs {@link StoreFailover} with Leases on the Kubernetes API server of {@code KUBECONFIG}. */
+/**
+ * Runs the failover benchmark ({@link StoreFailover}) with Kubernetes Leases as the lease store. It uses the API server
+ * that {@code KUBECONFIG} names.
+ */
 final class KubernetesFailover {
     private KubernetesFailover() {}
 
-    /** Measures all programs one after the other, each on Leases with a new name. */
+    /**
+     * Measures Regente and the selected other libraries one after the other, each on newly named Leases. Returns
+     * whether all trials of Regente passed.
+     */
     static boolean measure(StoreFailover failover, Report report, Path directory)
             throws IOException, InterruptedException {
         if (System.getenv().getOrDefault("KUBECONFIG", "").isEmpty()) {

@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Collects the leadership intervals that processes report, and finds duplicate tokens and split brains. Thread-safe. */
+/**
+ * Collects the leadership intervals that processes report, and finds duplicate fencing tokens and overlapping leaders.
+ * Thread-safe.
+ */
 final class LeadHistory {
     /**
      * An interval during which a process was certainly the leader.

@@ -27,13 +27,16 @@ import java.util.stream.Collectors;
 
 /** Runs election nodes as processes on this machine, and collects the leaders that they report. Closing it deletes their data. */
 final class NodeCluster implements AutoCloseable {
-    /** A pseudo election number, under which the first result of {@code isLeader()} after a pause is stored. */
+    /**
+     * A reserved key in {@link #reports}, which is otherwise keyed by election number. It holds the first result of
+     * {@code isLeader()} that each node reports after it was paused.
+     */
     static final int FIRST_PROBE = -1;
 
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int MAX_EVENTS = 1_000;
 
-    /** Returns the command line of a node with this id, the addresses of all nodes, and the node's data directory. */
+    /** Returns the command line of a node, given its id, the addresses of all nodes, and its data directory. */
     interface Command {
         List<String> of(int id, String peers, Path data);
     }
@@ -51,12 +54,12 @@ final class NodeCluster implements AutoCloseable {
     private final Deque<JsonNode> latestEvents = new ArrayDeque<>();
     private long lastStart;
 
-    /** For programs that report only their own leadership: the last node that did so, or 0. */
+    /** For programs that report only their own leadership: the node that most recently reported that it leads, or 0. */
     private int selfReportedLeader;
     /** For programs that report only their own leadership: the nodes that have joined the election. */
     private final Set<Integer> joined = new TreeSet<>();
 
-    /** Starts all nodes, with their data below this directory. */
+    /** Starts all nodes, with their data below {@code directory}. */
     NodeCluster(int size, Path directory, Command command) throws IOException {
         String peers = FreePorts.peers(size);
         processes = new ProcessCluster(directory, size, id -> command.of(id, peers, directory.resolve("data-" + id)))
@@ -152,7 +155,7 @@ final class NodeCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until these nodes agree, in each election, on a leader among them.
+     * Waits until the given nodes agree, in each election, on a leader among them.
      *
      * @param except a node that does not count as a leader, or 0
      * @return false if the nodes did not agree within {@code atMost}, or if one of them exited first
@@ -175,7 +178,10 @@ final class NodeCluster implements AutoCloseable {
         return true;
     }
 
-    /** Waits until the condition holds, which is checked at each report. Returns false if it never held. */
+    /**
+     * Waits until the condition holds, checking it whenever a node reports a leader. Returns false if it does not hold
+     * within {@code atMost}.
+     */
     synchronized boolean await(BooleanSupplier condition, Duration atMost) throws InterruptedException {
         long end = System.nanoTime() + atMost.toNanos();
         while (!condition.getAsBoolean()) {
@@ -188,7 +194,10 @@ final class NodeCluster implements AutoCloseable {
         return true;
     }
 
-    /** Returns the time from {@code since} until {@code required} nodes reported the first node's current leader. */
+    /**
+     * Returns the time from {@code since} until {@code required} nodes reported the new leader. The new leader is the
+     * one that the first of {@code nodes} reported most recently.
+     */
     synchronized long computeNanosToAgree(int election, List<Integer> nodes, int required, long since) {
         List<Report> theirs = reports.get(election).stream()
                 .filter(report -> nodes.contains(report.node()))
@@ -198,7 +207,10 @@ final class NodeCluster implements AutoCloseable {
                 - since;
     }
 
-    /** Returns the first time, not before {@code since}, at which {@code required} nodes had last reported this leader. */
+    /**
+     * Returns the first time, not before {@code since}, at which the latest reports of {@code required} nodes named
+     * {@code leader}.
+     */
     static OptionalLong findFirstAgreement(List<Report> reports, int required, int leader, long since) {
         Map<Integer, Integer> latest = new HashMap<>();
         return reports.stream()

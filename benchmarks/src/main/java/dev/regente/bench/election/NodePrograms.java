@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Builds the command lines of the nodes to be measured. A command either runs the launcher script, or starts the JVM
- * directly with the options and class path that the launcher would use.
+ * Builds the command lines of the nodes to be measured. A command either runs the launcher (the {@code regente}
+ * script), or starts the JVM directly with the options and class path that the launcher would use.
  *
  * @param jvm the command line that the launcher would use, up to the class path
  */
@@ -70,7 +70,7 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         return createEmbeddedCommand(plain, algorithm, level, EmbeddedNode.ONE_ELECTION);
     }
 
-    /** Returns the command that runs {@link EmbeddedNode} with this number of named elections. */
+    /** Returns the command that runs {@link EmbeddedNode} with the given number of named elections. */
     NodeCluster.Command createManyElectionsCommand(String algorithm, String level, int elections) {
         return createEmbeddedCommand(Arguments.of(jvm, "-Xmx512m", "-Xmn32m"), algorithm, level, elections);
     }

@@ -65,7 +65,10 @@ final class OtherLibraries implements AutoCloseable {
                 nodes.options().timing.timeout().toMillis());
     }
 
-    /** Returns the build instruction for the top of a report, or an empty string if no other library is measured. */
+    /**
+     * Returns a sentence for the top of a report that tells readers how to build the other libraries, or an empty
+     * string if no other library is measured.
+     */
     static String buildInstruction(List<String> names) {
         return names.isEmpty()
                 ? ""

@@ -36,7 +36,7 @@ final class SlowTrials {
         }
     }
 
-    /** Resets the longest stall at the start of a failover. */
+    /** Resets the longest measured stall, so that only stalls during the new failover count. */
     void onTrialStarted() {
         longestStall = 0;
     }

@@ -11,8 +11,9 @@ import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the failovers of instances that use a lease store, and their requests to that store. An instance reports only its
- * own leadership, because the other libraries do not tell a follower who leads.
+ * Measures the failover times of instances that elect their leader through a lease store (a database or Kubernetes),
+ * and counts their requests to that store. An instance reports only its own leadership, because the libraries with
+ * which Regente is compared do not tell a follower who leads.
  *
  * @param libraries the other libraries to measure
  * @param count the number of trials of each kind
@@ -43,7 +44,7 @@ record StoreFailover(
         modes = modes.stream().filter(MODES::contains).toList();
     }
 
-    /** Starts a PostgreSQL server in {@code directory}, and measures all programs on it. */
+    /** Starts a PostgreSQL server in {@code directory}, and measures Regente and the other libraries on it. */
     boolean measureWithDatabase(Report report, Path directory) throws IOException, InterruptedException {
         try (PostgresServer database = new PostgresServer(directory);
                 OtherLibraries others = new OtherLibraries(programs, libraries, database.url())) {
@@ -62,7 +63,7 @@ record StoreFailover(
     }
 
     /**
-     * Measures all programs one after the other.
+     * Measures each variant of Regente and each other library in turn. Returns whether all trials of Regente passed.
      *
      * @param counted the heading of the last column, which shows the requests per minute
      * @param meaning the explanation of that column for the report

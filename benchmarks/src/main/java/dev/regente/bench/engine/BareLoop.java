@@ -4,8 +4,9 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
- * A minimal event loop, the baseline for {@link EngineBench}. It simulates the same heartbeats with only a priority
- * queue of events and a rolling hash over them. It has no node logic, faults, property checks or random choices.
+ * A minimal event loop, the baseline for {@link EngineBench}. It simulates nodes that send a heartbeat to node 0 every
+ * 100 ms, using only a priority queue of events and a rolling hash over them. It has no node logic, faults, property
+ * checks or random choices.
  */
 final class BareLoop {
     private static final long INTERVAL = 100_000_000;

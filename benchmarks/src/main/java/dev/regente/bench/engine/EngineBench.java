@@ -127,7 +127,10 @@ public final class EngineBench implements Callable<Integer> {
                 heap >> 20);
     }
 
-    /** Alternates the measurements, so that JVM warm-up and machine load affect all alike. Reports the best round. */
+    /**
+     * Measures the bare loop, a simulation without faults and one with faults in turn, so that JVM warm-up and machine
+     * load affect all three alike. Reports the fastest result of each.
+     */
     private void measureHeartbeats() {
         Rate bare = measureBareLoop(CLUSTER_NODES);
         Rate faultFree = measureSimulation(createSimulation(CLUSTER_NODES, false));

@@ -13,7 +13,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A client that records, reads and counts sales on any node that answers, and keeps a history of the answers. */
+/**
+ * A client of the chaos benchmark. It records, reads and counts sales on any node that responds, and adds each request
+ * and response to a history that is later checked for linearizability.
+ */
 final class ChaosClient implements Runnable {
     private static final int TRIES = 2_000;
     private static final int TIMEOUT_MILLIS = 1_000;
@@ -86,15 +89,16 @@ final class ChaosClient implements Runnable {
     }
 
     /**
-     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so the checker
-     * reports a violation if one of them took effect.
+     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so the
+     * linearizability check reports a violation if one of them took effect.
      */
     long rejectedSaleCount() {
         return notDone;
     }
 
     /**
-     * Returns how many requests were refused because the session had ended. Sessions outlast a run, so this must be 0.
+     * Returns how many requests were refused because the session had ended. A session lasts longer than a benchmark
+     * run, so the count must be 0.
      */
     long expiredSessionCount() {
         return sessionsEnded;
@@ -147,7 +151,7 @@ final class ChaosClient implements Runnable {
         return count.find() ? OptionalLong.of(Long.parseLong(count.group(1))) : OptionalLong.empty();
     }
 
-    /** Reads a sale until a node answers. Returns false if none does. */
+    /** Retries reading a sale until a node responds. Returns false if no node responds in {@link #TRIES} attempts. */
     boolean readUntilAnswered(String sale) throws InterruptedException {
         for (int i = 0; i < TRIES; i++) {
             if (readSale(sale)) {
@@ -158,7 +162,7 @@ final class ChaosClient implements Runnable {
         return false;
     }
 
-    /** Asks for the number of sales until a node answers. Returns empty if none does. */
+    /** Retries fetching the number of sales until a node responds. Returns empty if no node responds to any retry. */
     OptionalLong countUntilAnswered() throws InterruptedException {
         OptionalLong count = fetchCount();
         for (int i = 0; i < TRIES && count.isEmpty(); i++) {
@@ -180,7 +184,8 @@ final class ChaosClient implements Runnable {
             sent = true;
             HttpConnection.Answer answer = sendOnce(path, token, body);
             if (answer.status() == 307) {
-                // This node rejected the request, and the coordinator has not received it yet.
+                // The node only redirected the request, and the coordinator (the cluster's leader) has not received it
+                // yet.
                 sent = false;
                 disconnect();
                 connection = new HttpConnection(URI.create(answer.location()).getPort(), TIMEOUT_MILLIS);

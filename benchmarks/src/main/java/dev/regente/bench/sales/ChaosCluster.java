@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * A cluster of sales servers into which faults can be injected. There is a fault-injecting proxy between each pair of
- * nodes, and one in front of each node's HTTP port, which the node advertises to clients.
+ * nodes, and one in front of each node's HTTP port. A node advertises the address of its HTTP proxy to clients.
  */
 final class ChaosCluster implements AutoCloseable {
     /** The time zone of the nodes. */
@@ -52,7 +52,7 @@ final class ChaosCluster implements AutoCloseable {
 
     private final List<MisbehavingClients> misbehaving = new ArrayList<>();
     private final DirectoryCopies copies;
-    /** Sets the wall clocks of individual nodes. It is empty if this machine lacks the required library. */
+    /** Sets the wall clocks of individual nodes. It is empty if this machine lacks libfaketime. */
     private final Optional<FakeClocks> clocks;
 
     /**
@@ -126,12 +126,12 @@ final class ChaosCluster implements AutoCloseable {
         return network;
     }
 
-    /** Returns the proxy between clients and this node. */
+    /** Returns the proxy between clients and node {@code id}. */
     FaultProxy proxy(int id) {
         return proxies.get(id - 1);
     }
 
-    /** Returns the port at which clients connect to this node. */
+    /** Returns the port at which clients connect to node {@code id}. */
     int proxyPort(int id) {
         return proxy(id).port();
     }
@@ -215,7 +215,7 @@ final class ChaosCluster implements AutoCloseable {
         misbehaving.add(new MisbehavingClients(servers.port(id), kind));
     }
 
-    /** Ends all faults of {@link ChaosFault}. */
+    /** Undoes every {@link ChaosFault} that is in effect. */
     void undoFaults() throws IOException, InterruptedException {
         network.heal();
         proxies.forEach(FaultProxy::heal);
@@ -253,7 +253,10 @@ final class ChaosCluster implements AutoCloseable {
         }
     }
 
-    /** Asks the nodes and returns the one that reports that it serves as the coordinator, or 0 if there is none. */
+    /**
+     * Queries the nodes and returns the id of the one that is serving as the coordinator (the leader), or 0 if there is
+     * none.
+     */
     int findCoordinator() {
         return ids().stream()
                 .filter(id -> answersWith(id, "/api/cluster", "\"serving\":true"))

@@ -22,7 +22,7 @@ public final class ChaosNode {
 
     private ChaosNode() {}
 
-    /** Runs the program with these arguments. */
+    /** Starts the extra threads, and runs the {@code regente} command with the given arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
         Waits.inBackground("chaos-heap", ChaosNode::fillHeapOnRequest);
         Waits.inBackground("chaos-commands", ChaosNode::readCommands);

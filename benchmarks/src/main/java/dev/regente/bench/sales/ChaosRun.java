@@ -22,7 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
-/** Runs one cluster under faults, and checks the history of requests and responses that its clients observed. */
+/**
+ * Runs one cluster of sales servers under faults, and checks the history of requests and responses that its clients
+ * observed.
+ */
 final class ChaosRun {
     private static final int MAX_PROBLEMS_SHOWN = 20;
     private static final long AFTER_NANOS = 2_000_000_000L;
@@ -144,8 +147,8 @@ final class ChaosRun {
         long began = System.nanoTime();
         CompletableFuture<Void> done = change.begin(cluster);
         if (!undisturbed) {
-            // Faults that need all nodes to be ready are allowed only during a join, because a leaving node never gets
-            // ready again.
+            // A node recovers from some disk faults only if all other nodes are running. Such faults are allowed only
+            // during a join, because a leaving node never becomes ready again.
             injectRandomFaults(change.joins());
         }
         change.awaitCompletion(cluster, done);
@@ -183,7 +186,7 @@ final class ChaosRun {
         }
         boolean ofDisk = faults.values().stream().anyMatch(ChaosFault.NEED_ALL_OTHERS::contains);
         if (ofDisk) {
-            // Such a node can recover its data only if all other nodes are running.
+            // A node whose disk was lost or restored can recover its data only if all other nodes are running.
             faults.values().retainAll(ChaosFault.NEED_ALL_OTHERS);
             faults.keySet().retainAll(List.of(faults.keySet().iterator().next()));
             awaitReady();
@@ -192,7 +195,7 @@ final class ChaosRun {
         return ofDisk;
     }
 
-    /** Injects these faults, by node, and undoes them after a while. */
+    /** Injects the given faults, which are keyed by node id, and undoes them after 0.5 to 4 seconds. */
     private void inject(Map<Integer, ChaosFault> faults, boolean database) throws IOException, InterruptedException {
         int coordinator = cluster.findCoordinator();
         long began = System.nanoTime();

@@ -118,7 +118,10 @@ public final class CrowdBench extends Measurement {
         }
     }
 
-    /** Returns sellers that retry while no node coordinates. The measured time of a sale includes its retries. */
+    /**
+     * Returns sellers that retry while the cluster has no coordinator (leader). The measured time of a sale includes
+     * its retries.
+     */
     private static Load.Clients createRetryingSellers(SalesCluster cluster) throws IOException, InterruptedException {
         cluster.awaitPrincipal();
         Load.Clients clients = SalesClients.createSellers(cluster, "crowd-" + System.nanoTime());
@@ -148,7 +151,7 @@ public final class CrowdBench extends Measurement {
         };
     }
 
-    /** Checks the health as a supervisor does, on a new connection. */
+    /** Calls the liveness endpoint on a new connection, as a process supervisor would. */
     private static void checkHealth(int port) throws IOException {
         try (HttpConnection connection = new HttpConnection(port)) {
             int status = connection.get("/health/live", null).status();

@@ -15,7 +15,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A three-node etcd cluster on this machine, as a baseline. It receives writes over HTTP, like the sales servers. */
+/**
+ * A three-node etcd cluster on this machine, as a baseline for the throughput of the sales servers. Like them, it
+ * receives writes over HTTP.
+ */
 final class Etcd implements AutoCloseable {
     private static final int SERVERS = 3;
 
@@ -84,7 +87,7 @@ final class Etcd implements AutoCloseable {
         return number -> createClient(leader, made.getAndIncrement());
     }
 
-    /** Returns a client of this server that puts a sale under a new key each time. */
+    /** Returns a client of the given etcd server that puts a sale under a new key each time. */
     private Load.Client createClient(int server, int number) throws IOException {
         HttpConnection connection = new HttpConnection(ports.get(server - 1), 0);
         return new Load.Client() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sets the wall clocks of single processes with the library of Debian's package {@code faketime}. The clock of the
+ * Sets the wall clocks of single processes with libfaketime, from Debian's package {@code faketime}. The clock of the
  * machine and the monotonic clocks stay as they are.
  */
 record FakeClocks(Path library, Path directory) {
@@ -50,7 +50,7 @@ record FakeClocks(Path library, Path directory) {
                 "NO_FAKE_STAT=1");
     }
 
-    /** Sets how many days the clock of this node is ahead. The node notices within a second. */
+    /** Sets how many days the clock of {@code node} is ahead. The node notices within a second. */
     void setAhead(int node, int days) throws IOException {
         Files.writeString(offsetFile(node), "+" + days + "d\n");
     }

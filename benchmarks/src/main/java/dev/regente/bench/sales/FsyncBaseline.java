@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Measures the best write rate that the disk allows, as a baseline. Each step writes one record per client with a
- * single fsync.
+ * Measures the best write rate that the disk allows, as a baseline for the throughput of the sales servers. It
+ * repeatedly writes one record for each simulated client, followed by a single fsync.
  */
 final class FsyncBaseline {
     private static final int RECORD_BYTES = 256;

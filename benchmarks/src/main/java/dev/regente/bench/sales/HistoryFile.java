@@ -14,8 +14,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a history in Jepsen's EDN format for external checkers. Each request has one map for its start and one for its
- * end, in time order. {@code docs/sales/outside-checkers.md} describes the format.
+ * Writes a history of client requests in Jepsen's EDN format, for external linearizability checkers. Each request has
+ * one map for its start and one for its end, in time order. {@code docs/sales/outside-checkers.md} describes the
+ * format.
  *
  * <p>Each sale is modelled as a register that is 0 until the sale is recorded, and then 1. Recording a sale is a
  * compare-and-set.
@@ -38,7 +39,10 @@ final class HistoryFile {
         this.began = began;
     }
 
-    /** Writes the requests, which may be in any order, but those of one client must not overlap. */
+    /**
+     * Writes {@code calls} to {@code file}. The calls may be in any order, but those of one client must not overlap in
+     * time.
+     */
     static void write(Path file, List<SaleCall> calls) throws IOException {
         List<SaleCall> sorted = calls.stream()
                 .sorted(Comparator.comparingLong(SaleCall::startNanos))

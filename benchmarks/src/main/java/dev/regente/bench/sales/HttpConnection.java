@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * One persistent HTTP connection to a server on this machine, for one thread. It does as little work as HTTP allows,
- * because clients and servers share the measured machine. Unlike the JDK's clients it never repeats a request by
- * itself.
+ * because clients and servers share the processors of the machine that runs the benchmark. Unlike the JDK's clients it
+ * never repeats a request by itself.
  */
 final class HttpConnection implements AutoCloseable {
     private static final int MAX_LINE_LENGTH = 16 * 1024;

@@ -115,7 +115,10 @@ public final class ImportBench extends Measurement {
         return Arguments.of("sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
     }
 
-    /** Writes the same sales each time, but with different dates for each file, so that they are not duplicates. */
+    /**
+     * Writes a CSV file of generated sales. Each {@code number} gives the same sales on different dates, so that the
+     * server does not treat them as duplicates.
+     */
     private Path writeFile(int number) throws IOException {
         Path file = directory.resolve("sales.csv");
         Random random = new Random(1);

@@ -30,7 +30,7 @@ record MembershipChange(boolean joins, int node) {
 
     private static final int TIMEOUT_MINUTES = 3;
 
-    /** Starts the change in the background. It continues while faults are injected. */
+    /** Starts the change in the background. The caller can inject faults while the change is in progress. */
     CompletableFuture<Void> begin(ChaosCluster cluster) throws IOException {
         if (joins) {
             cluster.servers().processes().start(node);

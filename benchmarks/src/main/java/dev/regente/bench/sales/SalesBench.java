@@ -103,7 +103,8 @@ public final class SalesBench extends Measurement {
                         + " *One fsync for all* is the limit of the disk if one fsync serves all clients."
                         + (program.isPresent() || noEtcd ? "" : " There is no etcd on the PATH."));
         Path directory = createTemporaryDirectory();
-        // These are the launcher's options for a server. Other JVM options are inherited from this process.
+        // These are the JVM options with which the regente script starts a server. Other JVM options are inherited from
+        // this process.
         List<String> options = Arguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).jvm(id -> options)) {
             cluster.processes().startAll();
@@ -186,7 +187,7 @@ public final class SalesBench extends Measurement {
                 caughtUp);
     }
 
-    /** Returns how many entries the slowest node is behind. */
+    /** Returns by how many log entries the slowest follower lags behind the leader. */
     private static long fetchReplicationLag(SalesCluster cluster) throws IOException {
         try (HttpConnection connection = cluster.connect()) {
             return LAG.matcher(connection.get("/api/cluster", null).body())

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.function.LongFunction;
 
-/** Load-test clients that record or import generated sales on the principal (the preferred coordinator). */
+/** Load-test clients that record or import generated sales on the preferred leader of a {@link SalesCluster}. */
 final class SalesClients {
     /** The amount in cents of each sale built by {@link #buildSaleJson}. */
     static final long CENTS = 1_990;
@@ -22,7 +22,10 @@ final class SalesClients {
         return "{\"id\":\"" + id + "\",\"store\":\"martins-1\",\"amount\":\"19,90\"}";
     }
 
-    /** Returns several sales as the body of a request. Three batches share a date; dates ascend as in a file. */
+    /**
+     * Returns several sales as the body of a request. The date advances by one day after every three batches, so that
+     * dates ascend as they do in a real sales file.
+     */
     static String buildBatchJson(String id, long number, int sales) {
         LocalDate date = FIRST.plusDays(number / 3 % 4_000);
         StringBuilder text = new StringBuilder("{\"id\":\"" + id + "\",\"sales\":[");

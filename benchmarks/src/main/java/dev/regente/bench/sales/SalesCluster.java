@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Sales servers with the sample data, each in its own process on this machine. The node with the highest id is the
- * principal, which is the preferred coordinator.
+ * Runs a cluster of sales servers with demo data, each in its own process on this machine. The node with the highest id
+ * is called the principal: it is the cluster's leader (coordinator) whenever it is healthy.
  */
 public final class SalesCluster implements AutoCloseable {
     private static final String SELLER = "45678901234";
@@ -57,20 +57,26 @@ public final class SalesCluster implements AutoCloseable {
         peers = id -> id <= size ? first : first + "," + formatPeers(List.of(id)) + "/observer";
     }
 
-    /** Returns the election addresses of these nodes in the format of {@code --peers}. */
+    /** Returns the election addresses of the given nodes in the format of {@code --peers}. */
     String formatPeers(List<Integer> nodes) {
         return nodes.stream()
                 .map(id -> id + "=127.0.0.1:" + electionPorts.get(id - 1))
                 .collect(Collectors.joining(","));
     }
 
-    /** Sets more options for the JVM of a node. The function is called at each start of a node. */
+    /**
+     * Sets a function that returns additional JVM options for a node id. The function is called at each start of a
+     * node.
+     */
     public SalesCluster jvm(IntFunction<List<String>> options) {
         jvm = options;
         return this;
     }
 
-    /** Sets more options for {@code regente server}. The function is called at each start of a node. */
+    /**
+     * Sets a function that returns additional options of {@code regente server} for a node id. The function is called
+     * at each start of a node.
+     */
     public SalesCluster arguments(IntFunction<List<String>> more) {
         arguments = more;
         return this;
@@ -82,7 +88,10 @@ public final class SalesCluster implements AutoCloseable {
         return this;
     }
 
-    /** Runs the nodes as {@link ChaosNode}s, with a prefix before each command line. */
+    /**
+     * Runs the nodes as {@link ChaosNode}s, whose heap can be filled on request. {@code wordsBefore} returns the words
+     * to put before a node's command line.
+     */
     SalesCluster withFaults(IntFunction<List<String>> wordsBefore) {
         mainClass = ChaosNode.class.getName();
         prefix = wordsBefore;
@@ -95,7 +104,7 @@ public final class SalesCluster implements AutoCloseable {
         return Arguments.of(prefix.apply(id), ProcessCluster.java(options, mainClass, arguments(directory, id)));
     }
 
-    /** Returns the arguments of the program {@code regente} that run this node. */
+    /** Returns the arguments of the program {@code regente} that run node {@code id}. */
     public List<String> arguments(Path directory, int id) {
         String http = "127.0.0.1:" + port(id);
         Path data = directory.resolve("node-" + id);
@@ -126,7 +135,7 @@ public final class SalesCluster implements AutoCloseable {
         }
     }
 
-    /** Returns the processes, to be started, killed and paused. */
+    /** Returns the server processes, which the caller can start, kill and pause. */
     public ProcessCluster processes() {
         return processes;
     }
@@ -141,7 +150,7 @@ public final class SalesCluster implements AutoCloseable {
         return httpPorts.get(id - 1);
     }
 
-    /** Returns the node that coordinates when it is healthy. */
+    /** Returns the id of the principal, which is the highest id among the initial nodes. */
     public int principal() {
         return size;
     }
@@ -157,7 +166,7 @@ public final class SalesCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until the principal coordinates and has the sample data.
+     * Waits until the principal is the leader and has loaded the demo data.
      *
      * @throws IOException after three minutes, with the last output of the principal
      */

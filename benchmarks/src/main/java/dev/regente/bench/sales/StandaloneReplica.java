@@ -38,12 +38,12 @@ final class StandaloneReplica implements AutoCloseable {
 
     private final List<Election> elections = new ArrayList<>();
 
-    /** Released when the principal (the preferred leader, which is the last node) accepts entries. */
+    /** Released when the preferred leader, which is the node with the highest id, accepts entries. */
     private final CountDownLatch serving = new CountDownLatch(1);
 
     private ReplicaRequests<Long> requests;
 
-    /** Starts the nodes, and waits until the principal serves. */
+    /** Starts the nodes, and waits until the preferred leader accepts entries. */
     StandaloneReplica(Path directory) throws IOException, InterruptedException {
         // Keep the nodes' log messages out of the result table.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election", "warn");
@@ -90,7 +90,10 @@ final class StandaloneReplica implements AutoCloseable {
         }
     }
 
-    /** Handles the notices of the principal's replica, on its event loop. */
+    /**
+     * Handles a commit, refusal or readiness notification from the preferred leader's replica. Runs on that node's
+     * event loop.
+     */
     private boolean handleNotice(Notice notice) {
         if (notice instanceof ReplicaNotice.Committed committed) {
             requests.complete(committed.ownRequest(), committed.index());

@@ -35,7 +35,7 @@ public final class PostgresServer implements AutoCloseable {
     private final List<String> repairs = new ArrayList<>();
 
     /**
-     * Creates a database in this directory and starts its server.
+     * Creates a database in {@code directory} and starts its server.
      *
      * @throws IOException if PostgreSQL fails to start, for example because it refuses to run as root
      */
@@ -81,7 +81,7 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Returns the JDBC URL to pass to the nodes' {@code --store} option. */
+    /** Returns the JDBC URL with which the processes under test ("nodes") connect to the database. */
     public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/sales?user=sales";
     }
@@ -94,7 +94,10 @@ public final class PostgresServer implements AutoCloseable {
         }
     }
 
-    /** Counts the statements in new sessions of the nodes from now on. Returns the counter. */
+    /**
+     * Starts counting the SQL statements in all sessions that the nodes open from now on. Returns a supplier of the
+     * current count.
+     */
     public LongSupplier startCountingStatements() throws SQLException {
         LongAdder statements = new LongAdder();
         server.listener((id, line) -> {

@@ -45,7 +45,10 @@ public final class Report {
         out.flush();
     }
 
-    /** Begins the page: its title, the command, the machine, and what the figures mean. */
+    /**
+     * Begins the page: its title, the command line, a description of the machine, and the {@code explanation} of the
+     * results.
+     */
     public void begin(String title, String explanation) throws IOException {
         begin(title, "", explanation);
     }
@@ -87,7 +90,10 @@ public final class Report {
         }
     }
 
-    /** Writes the page. Keeps sections that people added below the figures of an earlier run. */
+    /**
+     * Writes the page. If the file already exists, its hand-written sections (from the first {@code ##} heading on) are
+     * kept.
+     */
     void writeTo(Path file) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         String old = Files.exists(file) ? Files.readString(file) : "";

@@ -57,7 +57,7 @@ public final class DuplicateFinder {
      */
     private boolean serverHasSales;
 
-    /** Whether this file was imported before. */
+    /** Whether the file was imported before. */
     private boolean wasImported;
     /**
      * An id that occurs both in the file and on the servers, and may be a receipt number of another till; null if there
@@ -172,8 +172,8 @@ public final class DuplicateFinder {
     }
 
     /**
-     * Returns the id of the import. This is normally the id of the file. If sales of the file were voided, it is a new
-     * random id, because recording those sales again is a new import.
+     * Returns the id under which the servers record the import of {@code file}. This is normally the file's own id. If
+     * sales of the file were voided, it is a new random id, because recording those sales again is a new import.
      */
     public UUID importId(SalesFile file) {
         return voidedCount > 0 ? UUID.randomUUID() : file.id();
@@ -202,7 +202,7 @@ public final class DuplicateFinder {
         return Optional.of(id >= 0 && withoutDetails.get(id) ? one.withoutDetails() : one);
     }
 
-    /** Returns whether the servers have a sale with the id of this row. */
+    /** Returns whether the servers have a sale with the id of {@code row}. */
     public boolean isRecorded(SaleRow row) {
         int id = serverHasSales ? ids.indexOf(row.id()) : -1;
         return id >= 0 && recorded.get(id);
@@ -222,13 +222,14 @@ public final class DuplicateFinder {
         return id >= 0 && voided.get(id) ? Match.VOIDED : Match.NEW;
     }
 
-    /** Returns the number of recorded sales with an id of this file. */
+    /** Returns the number of recorded sales whose ids also occur in the file. */
     public int sameCount() {
         return sameCount;
     }
 
     /**
-     * Returns the number of sales from an earlier import of this file that the current options would change or omit.
+     * Returns the number of sales from an earlier import of the file that the current import options would change or
+     * omit.
      */
     public int changedCount() {
         return changedCount;
@@ -239,7 +240,7 @@ public final class DuplicateFinder {
         return similarCount;
     }
 
-    /** Returns the number of sales of this file that were recorded and then voided. */
+    /** Returns the number of sales in the file that were recorded earlier and then voided. */
     public int voidedCount() {
         return voidedCount;
     }

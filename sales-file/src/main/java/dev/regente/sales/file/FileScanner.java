@@ -55,7 +55,10 @@ final class FileScanner<E extends Exception> {
     private final TableFile file;
     private final FileFormat format;
     private final Supplier<String> ids;
-    /** One generator for each interpretation of the headings; see {@link TableFile#buildColumnsForIds}. */
+    /**
+     * The generators of sale ids. There is one for each way in which an earlier import may have assigned roles to the
+     * columns; see {@link TableFile#buildColumnsForIds}.
+     */
     private final List<SaleIdGenerator> idGenerators;
 
     private final SuppliedIds suppliedIds = new SuppliedIds();
@@ -90,8 +93,8 @@ final class FileScanner<E extends Exception> {
      * Creates a scanner for one pass over the file.
      *
      * @param format the format in which to read the file
-     * @param idColumns the interpretations of the headings for which to compute the digests behind generated ids. If
-     *     the list is empty, the scanner also skips the detection of ambiguities.
+     * @param idColumns the column assignments for which to hash the file; sale ids are later derived from these hashes.
+     *     If the list is empty, the scanner also skips the detection of ambiguities.
      * @param ids supplies the id of each line that is not blank, or null during the first pass, when the ids are not
      *     known yet
      */
@@ -130,7 +133,9 @@ final class FileScanner<E extends Exception> {
         return suppliedIds;
     }
 
-    /** Returns the ambiguity detector, or null if this pass does not look for ambiguities. */
+    /**
+     * Returns the detector that collects questions for the user, or null if this scanner does not look for ambiguities.
+     */
     AmbiguityDetector ambiguityDetector() {
         return ambiguityDetector;
     }

@@ -105,7 +105,10 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         return all;
     }
 
-    /** Returns the summary of returned goods. They are included in {@link #all}, and their total is negative. */
+    /**
+     * Returns the totals of the lines for returned goods. These lines are included in {@link #all}, and their total is
+     * negative.
+     */
     public Sum returns() {
         return returns;
     }
@@ -138,7 +141,10 @@ public final class FileSummary implements SaleVisitor<RuntimeException> {
         return notes;
     }
 
-    /** Returns the recorded sales that match the file; valid after {@link DuplicateFinder#compare}. */
+    /**
+     * Returns the duplicate finder, which has seen all sales of the file. Its counts are valid only after {@link
+     * DuplicateFinder#compare} has been called.
+     */
     public DuplicateFinder duplicates() {
         return duplicates;
     }

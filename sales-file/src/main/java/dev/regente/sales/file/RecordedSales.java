@@ -21,7 +21,7 @@ public interface RecordedSales<E extends Exception> {
     record Recorded(
             String id, String date, String store, String seller, String amount, boolean voided, boolean hasDetails) {}
 
-    /** Returns whether there is a sale with this id, even if it belongs to another seller. */
+    /** Returns whether there is a recorded sale with the given id, even if that sale belongs to another seller. */
     boolean hasSale(String id) throws E;
 
     /**

@@ -13,8 +13,8 @@ import java.util.UUID;
 /** Sales of a file that are sent together: the servers record all of them or none. */
 public record SaleBatch(List<SaleRow> rows) {
     /**
-     * The number of sales in a full batch. It is below the server's limit, and small enough to keep a progress bar
-     * moving.
+     * The number of sales in a full batch. It is below the maximum that the server accepts, and small enough to keep a
+     * progress bar moving.
      */
     public static final int SIZE = 500;
 

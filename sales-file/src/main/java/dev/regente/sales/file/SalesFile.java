@@ -67,8 +67,8 @@ public final class SalesFile {
     public static final String TOTAL_MISMATCH = "file-total";
 
     /**
-     * The number of lines sampled to guess the format, so that a long file usually has to be read only once to confirm
-     * it.
+     * The number of lines sampled to guess the format. If the guess is right, one full pass over the file is enough to
+     * confirm it.
      */
     private static final int SAMPLE_LINES = 200;
 
@@ -87,7 +87,10 @@ public final class SalesFile {
     private List<ImportQuestion> questions = List.of();
     private List<ColumnBreakdown> breakdowns = List.of();
 
-    /** One id generator for each interpretation of the headings; empty until the file has been checked. */
+    /**
+     * The generators of sale ids, one for each way in which an earlier import may have assigned roles to the columns.
+     * The list is empty until the file has been checked.
+     */
     private List<SaleIdGenerator> idGenerators = List.of();
 
     private SaleIdGenerator idGenerator;
@@ -239,7 +242,8 @@ public final class SalesFile {
     }
 
     /**
-     * Returns the answers that make no difference to the sales of this file. Reads the file once more for each answer.
+     * Returns those of the user's answers (import options) that make no difference to the sales of this file. Reads the
+     * file once more for each answer.
      */
     public List<String> findAnswersWithoutEffect(Answers given) throws IOException {
         return preview.findAnswersWithoutEffect(given.texts());
@@ -392,7 +396,7 @@ public final class SalesFile {
         }
     }
 
-    /** Returns the columns and what they mean. */
+    /** Returns the columns of the file and their roles. */
     public Columns columns() {
         return file.columns();
     }

@@ -10,19 +10,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The user's answers about the columns and values of a file. Each answer is written like an option of {@code import}
- * without the dashes, as in {@code column=amount=Gross}, {@code skip=Type=Transfer} or {@code each-line}. The command
- * line, the web pages and saved layouts all use this form. A later answer replaces an earlier one to the same question.
- * Immutable.
+ * The import options with which a user answers questions about the columns and values of a file. Each answer is written
+ * like an option of the {@code import} command without the dashes, as in {@code column=amount=Gross}, {@code
+ * skip=Type=Transfer} or {@code each-line}. The command line, the web pages and the files of saved import options all
+ * use this form. A later answer replaces an earlier one to the same question. Immutable.
  */
 public final class Answers {
     /** No answers. */
     public static final Answers NONE = new Answers(Map.of());
 
-    /** Stands for all values of a column that are neither known nor answered. */
+    /** A wildcard for all values of a column that the importer does not recognize and that no other answer names. */
     public static final String OTHER_VALUES = "*";
 
-    /** The answer that an amount counts on every line, even if it repeats under one order number. */
+    /** The answer that makes an amount count on every line, even if it repeats under one order number. */
     public static final String EACH_LINE = "each-line";
 
     /**
@@ -47,7 +47,7 @@ public final class Answers {
         RETURN,
         SKIP;
 
-        /** Returns the answer that gives this meaning to a value. */
+        /** Returns the answer that gives this meaning to {@code value} in {@code column}. */
         public String formatAnswer(String column, String value) {
             return name().toLowerCase(Locale.ROOT) + "=" + column + "=" + value;
         }
@@ -81,7 +81,7 @@ public final class Answers {
     }
 
     /**
-     * Returns a copy with these answers added.
+     * Returns a copy with the answers in {@code texts} added.
      *
      * @throws IllegalArgumentException with a message for users, if a text is not a valid answer
      */
@@ -173,7 +173,10 @@ public final class Answers {
         return "column=" + roleName(role) + "=" + label;
     }
 
-    /** Returns the answer that the amount of a line is this column times its quantity. */
+    /**
+     * Returns the answer that marks the column {@code label} as unit prices, which are multiplied by the quantity of
+     * each line.
+     */
     public static String assignUnitPriceColumn(String label) {
         return "column=" + UNIT_PRICE + "=" + label;
     }

@@ -28,7 +28,7 @@ public final class ColumnLabels {
         return labels;
     }
 
-    /** Returns the index of the column with this label, or -1 if no column or several columns have it. */
+    /** Returns the index of the column with the given label, or -1 unless exactly one column has that label. */
     public static int find(List<String> header, String label) {
         if (label.matches("#[1-9]\\d{0,3}")) {
             int number = Integer.parseInt(label.substring(1));

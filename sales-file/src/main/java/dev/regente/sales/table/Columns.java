@@ -35,7 +35,10 @@ public final class Columns {
             Field.ORDER);
 
     private final Map<Field, List<Integer>> indexes = new EnumMap<>(Field.class);
-    /** For each field, the rank of the heading that matched; see {@link Field#hasName(String, int)}. */
+    /**
+     * For each field, the rank of the heading that matched, where a lower rank means a better match; see {@link
+     * Field#hasName(String, int)}.
+     */
     private final Map<Field, Integer> ranks = new EnumMap<>(Field.class);
 
     private final List<String> header;
@@ -145,8 +148,8 @@ public final class Columns {
     }
 
     /**
-     * Remembers why the table cannot be read. The first reason is kept, except that any other reason replaces one about
-     * the amount column.
+     * Remembers why the table cannot be read. Only the first reason is kept. However, if the first reason concerns the
+     * choice of the amount column, a later reason of another kind replaces it.
      */
     private void recordRefusal(UnusableFile reason, boolean isAboutAmount) {
         if (refusal == null || (amountUnclear && !isAboutAmount)) {
@@ -168,12 +171,12 @@ public final class Columns {
         return amountUnclear;
     }
 
-    /** Returns whether the user chose the column of this field. */
+    /** Returns whether the user chose the column for {@code field}. */
     public boolean isAnswered(Field field) {
         return answered.containsValue(field) || (has(field) && isRenamed(firstIndex(field)));
     }
 
-    /** Returns whether the user gave this column another name. */
+    /** Returns whether the user renamed the column at {@code index}. */
     public boolean isRenamed(int index) {
         return !names.get(index).equals(Headings.normalize(header.get(index)));
     }
@@ -197,7 +200,7 @@ public final class Columns {
         return names.get(index);
     }
 
-    /** Returns the name by which an answer refers to a column. */
+    /** Returns the name by which import options refer to a column. */
     public String label(int index) {
         return labels.get(index);
     }
@@ -235,7 +238,10 @@ public final class Columns {
         }
     }
 
-    /** Returns the error for a table that has no recognized date column, although this column may hold dates. */
+    /**
+     * Returns the error for a table that has no recognized date column, although the column at {@code index} may hold
+     * dates.
+     */
     public UnusableFile unknownDateError(int index) {
         String label = label(index);
         return new UnusableFile(
@@ -383,12 +389,12 @@ public final class Columns {
         return amountName().matches(".*\\b(net|liquido)\\b.*");
     }
 
-    /** Returns whether the heading of this column says that its amounts are prices of single items. */
+    /** Returns whether the heading of the column at {@code index} says that its amounts are prices of single items. */
     public boolean isPrice(int index) {
         return Headings.isPrice(names.get(index));
     }
 
-    /** Returns whether this column has quantities. */
+    /** Returns whether the column at {@code index} holds quantities. */
     public boolean isQuantity(int index) {
         return Headings.QUANTITIES.contains(names.get(index));
     }
@@ -458,15 +464,15 @@ public final class Columns {
 
     /**
      * Returns the text of a field for generating a sale's id. To keep ids stable, it is empty for columns that earlier
-     * releases did not recognize. In files with the primary headings for store and amount, the first release ignored
-     * all alternative headings.
+     * releases did not recognize. If the store and amount columns have their primary headings (rank 0), the first
+     * release recognized only primary headings in the other columns too.
      */
     public String textForId(Field field, List<String> cells) {
         boolean primaryHeadings = ranks.get(Field.STORE) == 0 && ranks.get(Field.AMOUNT) == 0;
         return ranks.get(field) > (primaryHeadings ? 0 : 1) ? "" : text(field, cells);
     }
 
-    /** Returns whether generated ids depend on this column. */
+    /** Returns whether the ids that are generated for sales depend on the column at {@code index}. */
     public boolean isPartOfId(int index) {
         return index < partsOfId.length && partsOfId[index];
     }

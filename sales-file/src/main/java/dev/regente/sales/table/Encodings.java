@@ -14,8 +14,8 @@ final class Encodings {
     static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
 
     /**
-     * The first byte of most accented letters in UTF-8. Read as Windows-1252, the second byte would be a symbol that
-     * never follows a letter, so such a pair reveals UTF-8.
+     * The first byte of most accented letters in UTF-8. In Windows-1252 this byte is a letter, and the second byte of
+     * the UTF-8 sequence is a symbol that never follows a letter. Such a pair of bytes therefore indicates UTF-8.
      */
     private static final int UTF8_LEAD = 0xC3;
 

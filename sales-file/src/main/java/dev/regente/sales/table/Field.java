@@ -87,8 +87,8 @@ public enum Field {
             order number, order no, order id, bestellnummer""");
 
     /**
-     * The fields on which generated ids depend. This must never change, because the servers have already stored sales
-     * under generated ids.
+     * The fields from which an id is generated for a sale that has none. This list must never change, because the
+     * servers have already stored sales under generated ids.
      */
     public static final List<Field> ID_FIELDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
 

@@ -10,7 +10,7 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 
-/** The content of a file, which is read several times: a file on the user's machine, or an upload. */
+/** The content of a local or uploaded file. It can be opened repeatedly, because an import reads it several times. */
 public abstract class FileContent {
     private final Limits limits;
 

@@ -47,7 +47,10 @@ public final class Headings {
     static final Pattern CARD = Pattern.compile(
             "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
 
-    /** This pattern and the next match the headings of a table with separate columns for money in and money out. */
+    /**
+     * This pattern and {@link #MONEY_OUT} match the headings of a table with separate columns for money in and money
+     * out.
+     */
     private static final Pattern MONEY_IN = Pattern.compile(
             "(valor )?(a )?(cred|creditos?|credits?|entradas?|haben|haber|abonos?|ingresos?|(money|paid) in)");
 
@@ -98,7 +101,7 @@ public final class Headings {
         return oneOfEach ? found : List.of();
     }
 
-    /** Returns whether one of these cells is a heading for {@code field}. */
+    /** Returns whether one of the given cells is a heading for {@code field}. */
     static boolean hasHeading(Field field, List<String> cells) {
         List<String> names = cells.stream().map(Headings::normalize).toList();
         return names.stream().anyMatch(field::hasName)

@@ -40,7 +40,8 @@ public record ImportQuestion(Kind kind, String column, boolean stops, List<Choic
     /**
      * One option of a question: a column or value, with the number of its lines and their total amount.
      *
-     * @param answers the possible answers; empty for a value that is known, and only shown for comparison
+     * @param answers the import options that the user can give for this choice; empty if the meaning of the value is
+     *     already known and it is shown only for comparison
      */
     public record Choice(String text, int lines, BigDecimal sum, List<String> answers) {}
 }

@@ -11,7 +11,7 @@ import java.time.Duration;
  * @param deadlineNanos the value of {@link System#nanoTime} after which reading is aborted
  */
 public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlineNanos) {
-    /** The estimated heap usage in bytes for each line of a file, which is needed for the hashes of the line. */
+    /** The estimated heap usage in bytes for each line of a file. An import keeps several hashes per line in memory. */
     private static final int HEAP_PER_LINE = 50;
 
     /** Returns the limits for a user's own file, which may use the whole heap and has no deadline. */

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * with a minus sign or parentheses if negative.
  */
 public final class Money {
-    /** The decimal separator, as far as the file shows it. */
+    /** The decimal separator of a file, or {@code UNKNOWN} if its amounts do not reveal one. */
     public enum Decimals {
         UNKNOWN,
         COMMA,
@@ -74,8 +74,8 @@ public final class Money {
     }
 
     /**
-     * Parses a number of pieces, or a weight with three decimals. Returns empty if the three digits could be either
-     * decimals or a group of thousands.
+     * Parses a number of pieces, or a weight with three decimals. Returns empty for a text such as {@code 1.234} if its
+     * separator could mark either decimals or thousands.
      */
     public static Optional<BigDecimal> parseQuantity(String written, Decimals decimals) {
         char separator = decimals == Decimals.COMMA ? ',' : '.';
@@ -113,8 +113,8 @@ public final class Money {
     }
 
     /**
-     * Converts an amount that a user typed to the format of the servers: {@code R$ 1.234,50} gives {@code 1234,50}.
-     * Returns empty if the text is not a positive amount, or is ambiguous like {@code 1.234}.
+     * Converts an amount that a user typed to the format that the sales servers accept: {@code R$ 1.234,50} gives
+     * {@code 1234,50}. Returns empty if the text is not a positive amount, or is ambiguous like {@code 1.234}.
      */
     public static Optional<String> parseTyped(String written) {
         return parse(written, Decimals.UNKNOWN)
@@ -183,7 +183,10 @@ public final class Money {
                 : Optional.of(new BigDecimal(significant + "." + cents).setScale(2));
     }
 
-    /** Returns the decimal separator that this amount uses, or {@code UNKNOWN} if the amount does not show it. */
+    /**
+     * Returns the decimal separator that the amount {@code written} uses, or {@code UNKNOWN} if the amount does not
+     * show it.
+     */
     public static Decimals detectDecimalSeparator(String written) {
         int last = written.length() - 3;
         if (last > 0 && parseSimpleCents(written) >= 0) {

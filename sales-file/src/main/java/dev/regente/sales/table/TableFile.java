@@ -138,7 +138,10 @@ public final class TableFile {
         throw missingHeaderError(closest);
     }
 
-    /** Searches for the headings and stores them. If there are none, returns the line that resembles them most. */
+    /**
+     * Searches for the header line and stores it. Returns empty if it is found; otherwise returns the cells of the line
+     * that looks most like a header, if any, for the error message.
+     */
     private Optional<List<String>> findHeader(Table opened) throws IOException {
         List<String> closest = null;
         Table.Line header = null;
@@ -223,9 +226,9 @@ public final class TableFile {
     }
 
     /**
-     * Returns the interpretations of the headings that earlier imports of this file may have used to generate ids. The
-     * first ignores the user's answers, except an answer that selects the id column. The second, if it differs, matches
-     * release 0.3, where users gave answers by renaming columns in the file or on the import page.
+     * Returns the column assignments that earlier imports of this file may have used to generate ids for sales without
+     * one. The first assignment ignores the user's answers, except an answer that selects the id column. The second, if
+     * it differs, matches release 0.3, where users gave answers by renaming columns in the file or on the import page.
      */
     public List<Columns> buildColumnsForIds() {
         List<String> header = columns.header();
@@ -252,7 +255,7 @@ public final class TableFile {
         columns.indexes(field).forEach(index -> names.set(index, field.name()));
     }
 
-    /** Returns whether this is the line that tells Excel the separator, such as {@code sep=;}. */
+    /** Returns whether {@code line} is a line that tells Excel the separator, such as {@code sep=;}. */
     public static boolean isSeparatorLine(Table.Line line) {
         return line.text().length() < 7 && line.text().matches("(?i)\\W?sep=.?");
     }

@@ -17,8 +17,8 @@ public final class TextNormalizer {
     private TextNormalizer() {}
 
     /**
-     * Returns the beginning of a text in lower case, without accents, and with compatible characters (such as
-     * full-width letters) replaced.
+     * Returns a text in lower case and without accents, truncated to {@link #MAX_LENGTH} characters. Unicode
+     * compatibility characters, such as full-width letters, are replaced by their plain forms.
      */
     public static String normalize(String text) {
         String start = truncate(text);

@@ -11,7 +11,7 @@ import java.util.List;
 
 /**
  * Reads a table from delimited text such as CSV. It splits the text into lines itself, instead of leaving that to the
- * CSV library, so that a missing closing quote invalidates one line and not the rest of the file.
+ * FastCSV library, so that a missing closing quote invalidates one line and not the rest of the file.
  */
 final class TextTable implements Table {
     /** The maximum length of a line in characters. Longer lines are reported as invalid. */

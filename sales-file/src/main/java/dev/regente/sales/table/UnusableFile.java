@@ -34,7 +34,7 @@ public final class UnusableFile extends IOException {
         this.arguments = List.of(arguments);
     }
 
-    /** Adds the headings that were found. */
+    /** Attaches the column headings of the file, and returns this exception. */
     public UnusableFile withHeadings(List<String> found) {
         headings = List.copyOf(found);
         return this;
@@ -45,7 +45,7 @@ public final class UnusableFile extends IOException {
         return headings;
     }
 
-    /** Adds the questions whose answers make the file usable. */
+    /** Attaches the questions that the user must answer to make the file usable, and returns this exception. */
     public UnusableFile withQuestions(List<ImportQuestion> found) {
         questions = List.copyOf(found);
         return this;

@@ -21,7 +21,8 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
  * Reads the XML files ("parts") inside the ZIP archive of an Excel workbook, with limits on memory and time. It uses
- * the same ZIP and XML parsers as the library that reads the cells, so both see the same content. Not thread-safe.
+ * the same ZIP and XML parsers as the Excel library that later reads the cells, so that the library sees the content
+ * that was checked. Not thread-safe.
  */
 final class WorkbookArchive implements Closeable {
     private static final int MAX_DIRECTORY_BYTES = 1 << 20;

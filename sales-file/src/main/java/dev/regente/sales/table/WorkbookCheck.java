@@ -13,7 +13,7 @@ import javax.xml.stream.XMLStreamReader;
  * Not thread-safe.
  */
 final class WorkbookCheck {
-    /** This limit and the next are the limits of Excel itself. */
+    /** This limit and {@link #MAX_TEXT} are the limits of Excel itself. */
     private static final int MAX_CELLS_IN_ROW = 16_384;
 
     private static final int MAX_TEXT = 32_767;
@@ -126,7 +126,7 @@ final class WorkbookCheck {
         Limits.check("kept", keptBytes, content.limits().keptBytes());
     }
 
-    /** Checks the sheet that the workbook names by this id. */
+    /** Checks the XML part of the sheet with the given relationship id. */
     void checkSheet(String id) throws IOException {
         if (!partsById.containsKey(id)) {
             throw new UnusableFile("file-workbook");

@@ -66,7 +66,7 @@ public final class Browser {
     /**
      * Returns the browser in the state of a new visitor: one empty tab, empty storage, and a desktop window.
      *
-     * @param language the language that the browser requests from pages, like {@code pt-BR}
+     * @param language the language that the browser requests from pages, such as {@code pt-BR}
      */
     public static synchronized Browser newVisitor(String language) {
         Browser browser = SHARED.computeIfAbsent(language, Browser::new);
@@ -117,7 +117,7 @@ public final class Browser {
         phone(390, 844);
     }
 
-    /** Emulates a phone with a touch screen of this size. */
+    /** Emulates a phone with a touch screen of the given size. */
     public void phone(int width, int height) {
         emulate(width, height, true);
     }
@@ -127,7 +127,10 @@ public final class Browser {
         emulate(390, 380, true);
     }
 
-    /** Gives the page exactly this size on a desktop; {@link #screen} includes the browser's bars. */
+    /**
+     * Emulates a desktop viewport of exactly the given size. In contrast, the size passed to {@link #screen} includes
+     * the browser's toolbars.
+     */
     public void viewport(int width, int height) {
         emulate(width, height, false);
     }
@@ -154,7 +157,7 @@ public final class Browser {
         ask("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     }
 
-    /** Runs statements in each page that this tab opens from now on, before the page's own scripts. */
+    /** Runs statements in each page that the current tab opens from now on, before the page's own scripts. */
     public void beforeEachPage(String script) {
         driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
     }
@@ -174,13 +177,13 @@ public final class Browser {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", printed ? "print" : ""));
     }
 
-    /** Turns the media feature {@code prefers-reduced-motion} on or off for this tab. */
+    /** Turns the media feature {@code prefers-reduced-motion} on or off for the current tab. */
     public void reduceMotion(boolean reduced) {
         Map<String, String> feature = Map.of("name", "prefers-reduced-motion", "value", reduced ? "reduce" : "");
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
     }
 
-    /** Swipes up with a finger, from this position. */
+    /** Swipes up with a finger, starting at the given position. */
     public void swipeUp(int x, int y) {
         for (int i = 0; i <= 15; i++) {
             dispatchTouchEvent(i == 0 ? "touchStart" : "touchMove", List.of(Map.of("x", x, "y", y - 20 * i)));
@@ -192,7 +195,7 @@ public final class Browser {
         driver.executeCdpCommand("Input.dispatchTouchEvent", Map.of("type", type, "touchPoints", points));
     }
 
-    /** Opens a page in this tab. */
+    /** Opens a page in the current tab. */
     public void open(String url) {
         URI address = URI.create(url);
         if (address.getAuthority() != null) {
@@ -209,7 +212,7 @@ public final class Browser {
         driver.navigate().back();
     }
 
-    /** Opens this page in a new tab with the same session, and switches to it. */
+    /** Opens the current page in a new tab with the same session, and switches to it. */
     public void openCopy() {
         script("window.open(location.href)");
         switchTab();
@@ -291,8 +294,8 @@ public final class Browser {
     }
 
     /**
-     * Clicks on the first match with the mouse. The page may move or replace the element between aiming and releasing
-     * the button: such a click has no effect, and is repeated.
+     * Clicks on the first match with the mouse. The page may move or replace the element between the moment the driver
+     * locates it and the release of the mouse button; such a click has no effect, and is repeated.
      */
     public void click(String css) {
         await(() -> "a click reaches " + css, () -> {
@@ -318,7 +321,7 @@ public final class Browser {
         new Actions(driver).sendKeys(keys).perform();
     }
 
-    /** Presses Tab until the element with this id has the focus. */
+    /** Presses Tab until the element with the given id has the focus. */
     public void tabTo(String id) {
         for (int i = 0; i < 40; i++) {
             if (id.equals(focused())) {
@@ -363,7 +366,7 @@ public final class Browser {
         return (Boolean) script("return document.documentElement.scrollWidth > document.documentElement.clientWidth");
     }
 
-    /** Ignores browser messages that contain one of these texts, until the next call of {@link #newVisitor}. */
+    /** Ignores browser messages that contain one of the given texts, until the next call of {@link #newVisitor}. */
     public void ignoreErrors(String... parts) {
         ignoredErrors = List.of(parts);
     }

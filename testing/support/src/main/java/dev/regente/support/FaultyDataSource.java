@@ -61,7 +61,7 @@ public final class FaultyDataSource {
         return source;
     }
 
-    /** Injects a fault into the calls with these numbers. The next call, on any thread, has the number 0. */
+    /** Injects a fault into the calls with the given numbers. The next call, on any thread, has the number 0. */
     public synchronized void fail(Fault how, Set<Integer> numbers) {
         fault = how;
         chosen = numbers;

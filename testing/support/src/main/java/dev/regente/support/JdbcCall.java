@@ -63,7 +63,7 @@ public final class JdbcCall {
         return method.getName();
     }
 
-    /** Returns whether the called method has this name. */
+    /** Returns whether the called method has the given name. */
     public boolean is(String name) {
         return name().equals(name);
     }

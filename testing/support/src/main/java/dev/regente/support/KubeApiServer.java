@@ -100,7 +100,7 @@ public final class KubeApiServer implements AutoCloseable {
         kubeconfig("kubeconfig", port(), "default", "token: " + adminToken);
     }
 
-    /** Runs {@code openssl} in the directory of this server, which has {@code ca.crt} and {@code ca.key}. */
+    /** Runs {@code openssl} in this server's directory, which contains {@code ca.crt} and {@code ca.key}. */
     public void openssl(String arguments) throws IOException, InterruptedException {
         Programs.require("openssl", "apt-get install openssl");
         if (launch("openssl", arguments).waitFor() != 0) {

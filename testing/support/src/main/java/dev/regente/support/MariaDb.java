@@ -33,7 +33,7 @@ public final class MariaDb implements AutoCloseable {
      * Starts a server and waits until it accepts connections. Without MariaDB, the calling test is {@linkplain Programs skipped}.
      *
      * @param directory an empty directory for its data and its log
-     * @param options more options of {@code mariadbd}
+     * @param options additional options for {@code mariadbd}
      */
     public static MariaDb start(Path directory, String... options) throws IOException, InterruptedException {
         Path program = Programs.require("mariadbd", INSTALLATION);

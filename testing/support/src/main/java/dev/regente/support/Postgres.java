@@ -15,7 +15,7 @@ public final class Postgres implements AutoCloseable {
      * Starts a server and waits until it accepts connections. PostgreSQL refuses to run as root, so for root it starts through {@code
      * unshare -U}; where that is not allowed, the calling test is {@linkplain Programs skipped}.
      *
-     * @param settings more settings of the server, each as {@code name=value}
+     * @param settings additional server settings, each as {@code name=value}
      */
     public static Postgres start(String... settings) throws IOException {
         EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setServerConfig("listen_addresses", "127.0.0.1");
@@ -34,7 +34,7 @@ public final class Postgres implements AutoCloseable {
         }
     }
 
-    /** Returns the JDBC URL of the database {@code postgres}, for the superuser of that name. */
+    /** Returns the JDBC URL of the database {@code postgres}, for the superuser {@code postgres}. */
     public String url() {
         return server.getJdbcUrl("postgres", "postgres");
     }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The commands for the saved login and for accounts. */
+/** The commands that log in and out, and that manage user accounts. */
 public final class AccountCommands {
     private AccountCommands() {}
 

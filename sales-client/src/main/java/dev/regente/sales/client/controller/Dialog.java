@@ -42,7 +42,7 @@ final class Dialog {
 
     /**
      * Shows the failure of an operation that changes data. If the session has ended, it rethrows the exception instead,
-     * so that the menu can ask for a new login.
+     * so that the calling menu can ask for a new login.
      */
     void showFailure(SalesException e) throws SalesException {
         if (e.kind() == SalesException.Kind.SESSION_ENDED) {

@@ -95,7 +95,8 @@ public final class ExportCommand extends SalesAction {
 
     private long write(SalesClient client, Path to) throws IOException, SalesException {
         long written = write(client, to, false);
-        // The first attempt omits the optional columns. If a sale needs them, the file is written again with them.
+        // The first attempt omits the optional columns (payment, customer and original sale). If a sale needs them, the
+        // file is written again with them.
         return written < 0 ? write(client, to, true) : written;
     }
 

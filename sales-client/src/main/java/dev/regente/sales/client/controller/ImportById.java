@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Implements {@code regente sales import --by-id}, which restores the sales of an export that are missing on the
- * servers.
+ * Implements {@code regente sales import --by-id}, which reads a file written by {@code export} and records those of
+ * its sales whose ids are missing on the servers.
  */
 final class ImportById {
     private static final int MAX_IN_JSON = 10_000;

@@ -36,7 +36,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Records the sales of a file. Repeating the command records none of them twice. */
+/** Records the sales of a file. Repeating the command does not record any sale twice. */
 @Command(
         name = "import",
         header = "Record the sales of a CSV file or an Excel workbook.",
@@ -139,7 +139,7 @@ public final class ImportCommand extends SalesAction.Change {
     private Importer importer;
     private ImportById byId;
 
-    /** The id of the voided import with this file's sales, or null. */
+    /** The id of an earlier import of the same file that was voided and could be restored, or null. */
     private String restorableImport;
 
     @Override
@@ -330,7 +330,7 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /**
-     * Searches for a voided import of this file and stores its id in {@link #restorableImport}, so that the error
+     * Searches for a voided import of the same file and stores its id in {@link #restorableImport}, so that the error
      * message can suggest restoring it.
      */
     private void rememberRestorableImport(SalesClient client, String own) throws SalesException {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Loads, saves and deletes the layout of an imported file. A layout is the set of answers that the user saved for all
- * files with the same headings.
+ * Loads, saves and deletes the layout of an imported file. A layout is a set of import options ({@link Answers}) that
+ * say what columns and values mean. The user saves it once for all files with the same column headings.
  */
 final class ImportLayout {
     private final SalesAction command;
@@ -26,10 +26,10 @@ final class ImportLayout {
     }
 
     /**
-     * Returns the options together with the answers saved for the file's headings. Options from the command line take
-     * precedence.
+     * Returns {@code options} combined with the layout saved for the file's headings. Options from the command line
+     * take precedence.
      *
-     * @param forget true to delete the saved answers instead of using them
+     * @param forget true to delete the saved layout instead of using it
      */
     ImportOptions applySavedLayout(Path file, ImportOptions options, Catalog catalog, boolean forget)
             throws SalesException {

@@ -105,8 +105,8 @@ public final class SalesOptions {
     }
 
     /**
-     * Returns the terminal for questions to the user. It is opened only once, because a second one would receive no
-     * input.
+     * Returns the terminal for questions to the user. The terminal is opened only once, because a second instance would
+     * receive no input.
      */
     Terminal getOrOpenTerminal(PrintWriter out) {
         terminal = terminal == null ? new SystemTerminal(out) : terminal;
@@ -135,7 +135,10 @@ public final class SalesOptions {
         return new SessionFile(file);
     }
 
-    /** Creates a client without a session, for the servers of {@code --servers} or else of the last login. */
+    /**
+     * Creates a client without a session, for the servers given in {@code --servers}, or by default for those of the
+     * last login.
+     */
     public SalesClient newClient() {
         List<NodeAddress> nodes = namedServers();
         if (nodes.isEmpty()) {
@@ -148,7 +151,8 @@ public final class SalesOptions {
         try {
             return openSessionFile().read();
         } catch (SalesException e) {
-            // Only the file's list of servers is needed here; if the file is unreadable, the default server is used.
+            // Only the session file's list of servers is needed here; if the file is unreadable, the default server is
+            // used.
             return Optional.empty();
         }
     }
@@ -172,7 +176,10 @@ public final class SalesOptions {
         return client;
     }
 
-    /** Creates a client with the saved session if it belongs to these servers, else without a session. */
+    /**
+     * Creates a client with the saved session if that session belongs to the selected servers, and otherwise a client
+     * without a session.
+     */
     SalesClient createClientWithOptionalSession() {
         try {
             return createLoggedInClient();

@@ -53,7 +53,10 @@ public final class SellCommand extends SalesAction.Change {
      */
     private static final Set<String> DECISIVE_REASONS = Set.of("unknown-store", "future-date", "other-content");
 
-    /** Whether the user gave the id, which may belong to an earlier attempt with an unknown outcome. */
+    /**
+     * Whether the user gave the sale's id with {@code --id}. Such an id may belong to an earlier attempt with an
+     * unknown outcome.
+     */
     private boolean idGiven;
 
     @Override

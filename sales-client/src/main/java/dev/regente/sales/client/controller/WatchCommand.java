@@ -16,8 +16,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Shows elections as they happen, and also sales if the user is a manager. If the observed node fails, the command
- * continues with another node.
+ * Shows elections as they happen, and also sales if the user is a manager. The events come from one node; if that node
+ * fails, the command connects to another.
  */
 @Command(
         name = "watch",

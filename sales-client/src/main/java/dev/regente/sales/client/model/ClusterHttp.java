@@ -29,7 +29,7 @@ import java.util.concurrent.TimeoutException;
  * first attempt, so a sale is never recorded twice.
  *
  * <p>Thread-safe; calls block. This class follows redirects itself, instead of leaving that to the JDK, because the
- * session token may be sent only to known nodes.
+ * session token may be sent only to the trusted nodes in the {@link NodeList}.
  */
 final class ClusterHttp {
     private static final int MAX_REPLY_BYTES = 8 << 20;
@@ -58,7 +58,7 @@ final class ClusterHttp {
         this.http = trust.createHttpClient();
     }
 
-    /** Describes why an attempt failed: the node's address, the message key and the English message. */
+    /** Describes why an attempt failed: the node's address, an error code and the message in English. */
     private record AttemptFailure(String node, String reason, String message) {}
 
     /**
@@ -131,8 +131,8 @@ final class ClusterHttp {
     private static List<NodeAddress> parseMembers(JsonNode cluster, NodeAddress reporter) {
         List<NodeAddress> found = new ArrayList<>();
         for (JsonNode node : cluster.path("nodes")) {
-            // The field "address" is the election port, so use "http". That field is null until the node has announced
-            // its address for requests.
+            // Use the field "http", because "address" is only for election traffic. The field "http" is null until the
+            // node has announced its address for requests.
             String text = node.path("http").asText("");
             try {
                 found.add(NodeAddress.parse(text.contains("://") ? text : reporter.scheme() + "://" + text));

@@ -74,7 +74,10 @@ public final class EventStream implements AutoCloseable {
         /** Called when a node has stopped sending events. The stream then tries the next node. */
         default void onDisconnected(NodeAddress from) {}
 
-        /** Called when the session has no access to sales. All other events are still delivered. */
+        /**
+         * Called when the server refuses to send sale events to the user's session. All other events are still
+         * delivered.
+         */
         default void onSalesRefused() {}
     }
 

@@ -11,11 +11,14 @@ public interface FailoverListener {
     FailoverListener NONE = new FailoverListener() {};
 
     /**
-     * Called at most once per request, when the node {@code failed} did not serve the request and the client starts to
-     * retry.
+     * Called at most once per request, when the client starts to retry. {@code failed} is the node that did not serve
+     * the request.
      */
     default void onSearchStarted(NodeAddress failed) {}
 
-    /** Called when a delayed request has succeeded on the node {@code by}. {@code after} is the length of the delay. */
+    /**
+     * Called when a delayed request has succeeded. {@code by} is the node that served it, and {@code after} is the
+     * length of the delay.
+     */
     default void onRequestCompleted(NodeAddress by, Duration after) {}
 }

@@ -45,7 +45,7 @@ public final class Importer implements SaleVisitor<SalesException> {
      * @param importId the id with which the whole import can be voided later
      * @param file the file name to show to users
      * @param skipBad true to skip lines that the server rejects, false to stop at the first rejected batch
-     * @param duplicates knows which sales the servers have already recorded
+     * @param duplicates the finder that tells which sales the servers have already recorded
      * @param includeSimilar whether to record a sale even if it looks like one that is already recorded
      * @param onSkippedLine receives every line that is left out, in the order of the file
      * @param progress is called with the number of rows processed since its previous call
@@ -190,7 +190,10 @@ public final class Importer implements SaleVisitor<SalesException> {
                 .toList();
     }
 
-    /** Returns whether an older server accepted sales only without payment and customer. */
+    /**
+     * Returns whether payment methods and customers were left out, because a server of an older release does not accept
+     * them.
+     */
     public boolean detailsOmitted() {
         return detailsOmitted;
     }
@@ -204,7 +207,9 @@ public final class Importer implements SaleVisitor<SalesException> {
         return repeated;
     }
 
-    /** Returns the first lines that the server rejected. */
+    /**
+     * Returns the lines that the server rejected. No more are added once the list has {@link #MAX_REJECTED} entries.
+     */
     public List<BadLine> rejected() {
         return List.copyOf(rejected);
     }

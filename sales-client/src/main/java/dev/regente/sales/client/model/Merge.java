@@ -15,8 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Merges an export into the recorded sales: each exported sale whose id is missing on the servers is recorded under
- * that id. Recorded sales are never changed, so a merge can be interrupted and repeated. Calls block.
+ * Merges a file of exported sales into the sales recorded on the servers: each exported sale whose id is missing on the
+ * servers is recorded under that id. Recorded sales are never changed, so a merge can be interrupted and repeated.
+ * All calls block until the servers respond.
  *
  * <p>An export is sorted by date, so the recorded sales are fetched one day at a time. This only saves requests: the
  * servers still check the id of every sale that is sent.
@@ -27,7 +28,10 @@ public final class Merge {
     /** The maximum number of sales of one day that are kept in memory. */
     private static final int MAX_KNOWN = 200_000;
 
-    /** The number of sales per batch. It fits into one request even if all texts have their maximum length. */
+    /**
+     * The number of sales per batch. A batch of this size fits into one request even if all texts have their maximum
+     * length.
+     */
     private static final int BATCH = 50;
 
     private record RecordedSale(int contentHash, boolean voided) {
@@ -96,7 +100,8 @@ public final class Merge {
         } else if (!sale.hasContentOf(row)) {
             report(row, "other-content", "another sale has this id; record this one under a new id");
         } else if (entry.voided() && !sale.voided()) {
-            // The servers may have lost the cancellation, or a manager may have undone it. Only a manager can decide.
+            // The servers may have lost the voiding of the sale, or a manager may have restored the sale. Only a
+            // manager can decide which state is right.
             report(
                     row,
                     "voided-in-file",

@@ -46,9 +46,9 @@ public final class NodeList {
     }
 
     /**
-     * Returns the node to try after {@code node} has failed, or the same node if there is no other. It goes backwards
-     * through the list: nodes are ordered by id, the preferred leader has the highest id, and the next highest is
-     * elected when it fails.
+     * Returns the node to try after {@code node} has failed, or the same node if there is no other. The list is
+     * traversed backwards, because nodes are ordered by id, the preferred leader has the highest id, and the next
+     * highest is elected when it fails.
      */
     public synchronized NodeAddress nextAfter(NodeAddress node) {
         List<NodeAddress> order = new ArrayList<>(known);

@@ -9,7 +9,7 @@ public enum Outcome {
     /** The operation may have been carried out, or may still be. Only a retry with the same id can tell. */
     UNKNOWN;
 
-    /** Returns the name of this outcome in problem details and in JSON output. */
+    /** Returns the name of this outcome in the server's error responses and in the client's JSON output. */
     public String code() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }

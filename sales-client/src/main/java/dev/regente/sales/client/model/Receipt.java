@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
  * The server's confirmation that a sale, or a batch of sales, is recorded.
  *
  * @param repeated whether an earlier attempt had already recorded the sale or batch
- * @param sale the server's response: the sale or, for a batch, the number of new sales
+ * @param sale the JSON body of the server's response, which holds the sale or, for a batch, the counts of its sales
  */
 public record Receipt(boolean repeated, JsonNode sale) {
     /** Returns how many sales of a batch were already recorded. If the whole batch is a retry, all of them were. */

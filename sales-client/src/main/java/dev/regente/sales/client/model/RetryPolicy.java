@@ -21,7 +21,7 @@ public record RetryPolicy(Duration deadline, Duration attempt, Duration firstPau
         return new RetryPolicy(deadline, Duration.ofSeconds(3), Duration.ofMillis(4), Duration.ofMillis(250));
     }
 
-    /** Returns the remaining time below which no further attempt is started. */
+    /** Returns the minimum time that must remain before the deadline for a retry to be started. */
     Duration minAttemptTime() {
         Duration quarter = deadline.dividedBy(4);
         return quarter.compareTo(attempt) < 0 ? quarter : attempt;

@@ -16,7 +16,7 @@ public record Sale(UUID id, String store, String amount, String date, SaleDetail
         this(id, store, amount, date, SaleDetails.NONE);
     }
 
-    /** Creates a sale that the server dates today. */
+    /** Creates a sale without a date, to which the server assigns its current date. */
     public static Sale today(UUID id, String store, String amount) {
         return new Sale(id, store, amount, null);
     }

@@ -22,7 +22,7 @@ import java.util.UUID;
 /**
  * A client of the sales service for one user. Every method blocks until its request gets a definite answer or the
  * deadline passes. Requests are retried across failovers with the same session and ids, so a sale is recorded at most
- * once. Thread-safe after the login.
+ * once. The coordinator is the cluster's leader, which serves the requests. This class is thread-safe after the login.
  */
 public final class SalesClient {
     private static final Duration STATUS_TIMEOUT = Duration.ofMillis(1500);
@@ -93,14 +93,14 @@ public final class SalesClient {
         return session;
     }
 
-    /** Ends the session at the server. This client forgets the session even if the request fails. */
+    /** Ends the session on the server. This client forgets the session even if the request fails. */
     public void logOut() throws SalesException {
         String token = requireToken();
         session = null;
         http.send(new Request("DELETE", "/api/session", null, token, false, false));
     }
 
-    /** Asks for the other nodes of the cluster, and adds them to the known ones. Does nothing if no node responds. */
+    /** Fetches the cluster's member list and adds its nodes to the known nodes. Does nothing if no node responds. */
     public void discoverNodes() throws SalesException {
         try {
             http.discoverNodes();

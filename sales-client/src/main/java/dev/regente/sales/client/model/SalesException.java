@@ -11,7 +11,7 @@ import java.util.List;
  * for logs.
  */
 public final class SalesException extends Exception {
-    /** The server's reason for a wrong password. It does not mean that the session has ended. */
+    /** The server's error code for a wrong password. This error does not mean that the session has ended. */
     public static final String WRONG_LOGIN = "wrong-login";
 
     /**
@@ -19,27 +19,30 @@ public final class SalesException extends Exception {
      * comments below.
      */
     public enum Kind {
-        /** A server refused the request. Arguments: the server's message, whose key is the reason. */
+        /**
+         * A server refused the request; {@link SalesException#reason} has its error code. Arguments: the server's
+         * message.
+         */
         REFUSED,
-        /** The session is unknown or has ended. Arguments: the server's message, whose key is the reason. */
+        /** The session is unknown or has ended. Arguments: the server's message. */
         SESSION_ENDED,
         /** The current password, needed to set a new one, is wrong. */
         WRONG_PASSWORD,
         /** No node accepted a connection before the deadline. Arguments: the nodes, the deadline. */
         NO_NODE,
         /**
-         * Nodes responded, but none of them is an active coordinator. Arguments: how many responded, how many were
-         * asked.
+         * Nodes responded, but none of them is serving as the coordinator (the cluster's leader). Arguments: how many
+         * responded, how many were asked.
          */
         NO_COORDINATOR,
         /**
-         * Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node and reason of
-         * the last problem.
+         * Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node of the last
+         * failed attempt, the reason for that failure.
          */
         DEADLINE,
         /** A node redirected to an address outside the known nodes. Arguments: the node, the address. */
         FOREIGN_REDIRECT,
-        /** A response that violates the protocol. Arguments: the node, the wrong part. */
+        /** A response that violates the protocol. Arguments: the node, the invalid part of the response. */
         BAD_REPLY,
         /** The command needs a session, and there is none. */
         NO_SESSION,
@@ -59,7 +62,10 @@ public final class SalesException extends Exception {
         SESSION_FILE,
         /** A file cannot be read or written. Arguments: the file, the reason. */
         FILE,
-        /** The saved layout of a file cannot be read. */
+        /**
+         * The import options that the user saved for files with the same headings cannot be read. Arguments: the file
+         * that stores them.
+         */
         LAYOUT_DAMAGED,
         /** A file has invalid lines, so that nothing was recorded. Arguments: the number of such lines. */
         LINES_BAD,
@@ -104,7 +110,7 @@ public final class SalesException extends Exception {
     /**
      * Creates a failure with all details.
      *
-     * @param reason the key of the message that is the last argument, for translation; empty if there is none
+     * @param reason the server's error code, or an empty string; the view uses it to translate the last argument
      */
     SalesException(Kind kind, Outcome outcome, int status, String reason, List<String> arguments, List<Fault> faults) {
         super(kind + " " + outcome.code() + (status == 0 ? "" : " " + status) + " " + String.join(", ", arguments));

@@ -30,7 +30,10 @@ public record SavedLayouts(Path directory) {
         return !Files.isDirectory(directory);
     }
 
-    /** Returns the file for these headings. Case, accents, spacing and empty columns at the end do not matter. */
+    /**
+     * Returns the path of the layout file for the given headings. Case, accents, spacing and empty columns at the end
+     * do not matter.
+     */
     public Path pathFor(List<String> headings) {
         String key = headings.stream()
                 .map(Answers::comparisonKey)
@@ -39,7 +42,7 @@ public record SavedLayouts(Path directory) {
         return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");
     }
 
-    /** Returns the answers for these headings, if there are any. */
+    /** Returns the import options saved for the given headings, or empty if there are none. */
     public Optional<Answers> find(List<String> headings) throws SalesException {
         Path file = pathFor(headings);
         if (!Files.exists(file)) {
@@ -55,7 +58,7 @@ public record SavedLayouts(Path directory) {
         }
     }
 
-    /** Saves answers in place of the earlier ones for these headings. */
+    /** Saves import options for the given headings, replacing any that were saved earlier. */
     public void save(List<String> headings, Answers answers) throws SalesException {
         ObjectNode layout = JSON.createObjectNode();
         headings.forEach(layout.putArray("headings")::add);
@@ -73,7 +76,7 @@ public record SavedLayouts(Path directory) {
         }
     }
 
-    /** Deletes the answers for these headings, and returns whether there were any. */
+    /** Deletes the import options saved for the given headings, and returns whether there were any. */
     public boolean delete(List<String> headings) throws SalesException {
         try {
             return Files.deleteIfExists(pathFor(headings));

@@ -40,7 +40,10 @@ public final class SessionFile {
         this.file = file.toAbsolutePath();
     }
 
-    /** Returns the default file, in the user's configuration directory of this operating system. */
+    /**
+     * Returns the default path of the session file, in the user's configuration directory on the given operating
+     * system.
+     */
     public static Path defaultFile(Map<String, String> environment, String osName, Path home) {
         String os = osName.toLowerCase(Locale.ROOT);
         Path directory;
@@ -55,7 +58,10 @@ public final class SessionFile {
         return directory.resolve("regente").resolve("sales-session.json");
     }
 
-    /** Returns the saved import layouts. They are stored next to the session file and are kept after a logout. */
+    /**
+     * Returns the import options that the user saved for each kind of file. They are stored next to the session file
+     * and are kept after a logout.
+     */
     public SavedLayouts layouts() {
         return new SavedLayouts(file.resolveSibling("sales-layouts"));
     }

@@ -67,7 +67,7 @@ public abstract class ExportFile implements Closeable {
         return OPTIONAL.stream().anyMatch(sale::hasNonNull);
     }
 
-    /** Adds a sale in the JSON format of the servers. */
+    /** Writes one sale, which is given as a JSON object from the server's list of sales. */
     public final void add(JsonNode sale) throws IOException {
         List<String> cells = new ArrayList<>();
         for (String field : fields) {

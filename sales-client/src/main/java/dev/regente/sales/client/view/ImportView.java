@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** Formats the summary of a file before its sales are recorded. */
+/** Formats what the user sees about a file before it is imported: the summary of its sales, or why it is unusable. */
 public record ImportView(Texts texts) {
     private static final int MAX_STORES = 30;
 

@@ -2,7 +2,7 @@ package dev.regente.sales.client.view;
 
 import java.io.PrintWriter;
 
-/** A progress bar on one line of the terminal, redrawn only when it grows. */
+/** A progress bar on one line of the terminal, which is redrawn only when its visible progress changes. */
 public final class ProgressBar {
     private static final int WIDTH = 40;
     private static final int COUNT_STEP = 10_000;

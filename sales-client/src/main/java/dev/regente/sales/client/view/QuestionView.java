@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Formats the questions about an imported file. Each choice is shown with its number of lines, its total and the
- * options that select it.
+ * Formats the questions that the user must answer about an ambiguous file before it is imported. Each choice is shown
+ * with its number of lines, its total and the options that select it.
  */
 public record QuestionView(Texts texts) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=./-]+");
@@ -20,7 +20,7 @@ public record QuestionView(Texts texts) {
     /** Matches characters that a shell would expand inside double quotes. */
     private static final Pattern EXPANDED = Pattern.compile("[\"`\\\\!]|\\$[^) ]");
 
-    /** Returns an answer as it is typed on a command line. */
+    /** Converts an answer such as {@code skip=Type=Transfer} to its command-line form, {@code --skip Type=Transfer}. */
     public static String formatAsOption(String answer) {
         String[] parts = answer.split("=", 2);
         if (parts.length == 1) {
@@ -32,7 +32,7 @@ public record QuestionView(Texts texts) {
         return "--" + parts[0] + " " + (PLAIN_WORD.matcher(word).matches() ? word : quoted);
     }
 
-    /** Returns the lines of a question. */
+    /** Formats a question and its choices as lines of text. */
     public List<String> formatQuestion(ImportQuestion question) {
         List<String> lines = new ArrayList<>();
         String kind = question.column().isEmpty()

@@ -75,7 +75,10 @@ public final class Texts {
         return text("import.line", bad.line(), translated ? "'" + bad.value() + "': " + words : words);
     }
 
-    /** Returns the message for a reason, or the text {@code english} if there is no translation. */
+    /**
+     * Returns the translated message for the error code {@code reason}, or the fallback text {@code english} if there
+     * is no translation.
+     */
     public String translateProblem(String reason, String english, Object... arguments) {
         String known = "problem." + reason;
         if (!bundle.containsKey(known)) {
@@ -100,12 +103,12 @@ public final class Texts {
         }
     }
 
-    /** Formats a date such as {@code 2023-01-31} in this language; any other text is returned unchanged. */
+    /** Formats a date such as {@code 2023-01-31} for the selected language; any other text is returned unchanged. */
     public String formatDate(String iso) {
         return isPortuguese() ? iso.replaceFirst("^(\\d{4})-(\\d{2})-(\\d{2})", "$3/$2/$1") : iso;
     }
 
-    /** Formats a month such as {@code 2023-01} in this language; any other text is returned unchanged. */
+    /** Formats a month such as {@code 2023-01} for the selected language; any other text is returned unchanged. */
     public String formatMonth(String iso) {
         if (!isPortuguese() || !iso.matches("\\d{4}-(0[1-9]|1[0-2])")) {
             return iso;

@@ -96,7 +96,7 @@ public final class SaleIdGenerator {
         return firstPosition;
     }
 
-    /** Returns a supplier of the ids of the lines, in the order in which the lines were added. */
+    /** Returns a supplier of the generated ids for all lines, in the order in which the lines were added. */
     public Supplier<String> createIdSupplier(String digest) {
         return new Supplier<>() {
             private int regularIds;
@@ -110,7 +110,10 @@ public final class SaleIdGenerator {
         };
     }
 
-    /** Adds a title above the headings, which may name the till. */
+    /**
+     * Hashes a title line above the column headings. A title may name the till, and so tells the files of two tills
+     * apart.
+     */
     public void addTitle(String text) {
         content.setLength(0);
         appendDetail(content.append("title"), 0, text);
@@ -137,8 +140,8 @@ public final class SaleIdGenerator {
      * Appends a cell in a form that survives being saved again by a spreadsheet: without punctuation and without
      * leading or trailing zeros.
      *
-     * @param start the index in {@code text} at which the cell's key begins; the key is removed if the normalized cell
-     *     is empty
+     * @param start the index in {@code text} of the prefix that the caller has appended to identify the cell; the
+     *     prefix is removed if the normalized cell is empty
      */
     private static void appendDetail(StringBuilder text, int start, String cell) {
         int empty = text.append(':').length();
@@ -249,7 +252,7 @@ public final class SaleIdGenerator {
         return digests;
     }
 
-    /** Returns the id of the sale at a position of the file with this digest. */
+    /** Returns the id of the sale at {@code position} in the file that has the given digest. */
     public static String generateId(String digest, String position) {
         return UUID.nameUUIDFromBytes((digest + ":" + position).getBytes(StandardCharsets.UTF_8))
                 .toString();

@@ -42,7 +42,7 @@ public final class SuppliedIds {
         return id.length() < UNIQUE_LENGTH && Character.isDigit(id.charAt(id.length() - 1));
     }
 
-    /** Returns the first ids that look like receipt numbers. */
+    /** Returns the first ids in the file that look like receipt numbers, at most {@link #MAX_RECEIPT_NUMBERS}. */
     public List<String> receiptNumbers() {
         return receiptNumbers;
     }

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The known stores and sellers. Looks them up by the text in a file, which may be an id, an id whose leading zeros a
+ * The known stores and sellers. A sales file may refer to each of them by an id, an id whose leading zeros a
  * spreadsheet removed, or a name.
  */
 public final class Catalog {
@@ -93,7 +93,10 @@ public final class Catalog {
                 : Optional.ofNullable(sellersByName.get(normalize(written)));
     }
 
-    /** Returns whether each sale must name its seller, because a manager imports the sales of others. */
+    /**
+     * Returns whether each sale must name its seller, which is the case if the catalog lists sellers. It lists them
+     * when a manager imports the sales of other users.
+     */
     public boolean needsSeller() {
         return !sellers.isEmpty();
     }
@@ -108,7 +111,7 @@ public final class Catalog {
         return !acceptsAll && findStore(store).filter(id -> !id.isEmpty()).isPresent();
     }
 
-    /** Returns whether the name or id of a known store starts with this text. */
+    /** Returns whether the name or id of a known store starts with {@code text}. */
     public boolean isStorePrefix(String text) {
         String start = normalize(text);
         return storesByName.keySet().stream().anyMatch(name -> name.startsWith(start));

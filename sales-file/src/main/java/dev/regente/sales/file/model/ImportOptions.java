@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The user's options for reading a file. A null value is detected from the file.
+ * The user's options for reading a file. An option that is null is detected from the file.
  *
  * @param sheet the sheet of a workbook, by name or number
  * @param encoding the character encoding of a text file
@@ -16,8 +16,8 @@ import java.util.Map;
  * @param store the default store for lines that name no store
  * @param seller the default seller for lines that name no seller
  * @param zone the time zone of the shop
- * @param renamed replacement headings, by original heading. They determine the roles of columns and, unlike answers,
- *     affect generated ids
+ * @param renamed replacement headings, by original heading. They determine the roles of columns and, unlike {@code
+ *     answers}, affect the ids that are generated for sales without an id
  * @param answers the user's answers about the roles of columns and the meanings of values
  */
 public record ImportOptions(
@@ -37,7 +37,7 @@ public record ImportOptions(
         this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), Answers.NONE);
     }
 
-    /** Returns a copy with other answers. */
+    /** Returns a copy whose answers are replaced by {@code given}. */
     public ImportOptions with(Answers given) {
         return new ImportOptions(sheet, encoding, order, store, seller, zone, renamed, given);
     }
@@ -46,7 +46,7 @@ public record ImportOptions(
         return new ImportOptions(sheet, encoding, order, id, seller, zone, renamed, answers);
     }
 
-    /** Returns a copy that ignores the column with this heading. */
+    /** Returns a copy that ignores the column with the given heading. */
     public ImportOptions ignoring(String heading) {
         Map<String, String> names = new HashMap<>(renamed);
         names.put(heading, "");

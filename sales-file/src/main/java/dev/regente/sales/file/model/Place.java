@@ -1,4 +1,7 @@
 package dev.regente.sales.file.model;
 
-/** The id and display name of a store, chain or seller. Menus also use it for their entries. */
+/**
+ * The id and display name of a store, chain or seller. The interactive menus of the client also use this record for
+ * their entries.
+ */
 public record Place(String id, String name) {}

@@ -9,6 +9,6 @@ package dev.regente.sales.file.model;
  * @param customer the customer's name
  */
 public record SaleDetails(boolean returned, String original, String payment, String customer) {
-    /** No value for any of these fields. */
+    /** The details of an ordinary sale that has none of the optional fields. */
     public static final SaleDetails NONE = new SaleDetails(false, null, null, null);
 }

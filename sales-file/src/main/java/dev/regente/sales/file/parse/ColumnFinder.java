@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Finds columns that have no role of their own in the import, but help to tell which lines belong to one order. */
+/**
+ * Finds the order number and payment date columns of a sales file by their headings. Their values are not imported, but
+ * they show which lines belong to one order and whether that order was paid.
+ */
 public final class ColumnFinder {
     private static final Pattern ORDER = Pattern.compile("((n|no|num|numero|id|cod|codigo)( d[aeo]l?)? )?"
             + "(pedido|order|orden|venda|venta|cupom|comanda|nota fiscal|nfc? ?e?|invoice|receipt|recibo|ticket|fatura|factura)"

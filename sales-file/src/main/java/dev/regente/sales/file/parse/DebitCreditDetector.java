@@ -40,7 +40,7 @@ final class DebitCreditDetector {
         columns.indexes(Field.KIND).forEach(index -> texts.put(index, new HashSet<>()));
     }
 
-    /** Adds a line. A column is ruled out as soon as it has more than two distinct values. */
+    /** Adds the cells of one line. A column cannot be an indicator column once it has more than two distinct values. */
     void add(List<String> cells) {
         texts.entrySet().removeIf(column -> {
             String text = Columns.cell(cells, column.getKey());

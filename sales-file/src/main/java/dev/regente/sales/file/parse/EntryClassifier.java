@@ -18,8 +18,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Classifies a line as a sale, a return or neither. It considers every column that can tell: the status, the entry
- * type, the debit/credit indicator and the refunded amount. A line is invalid if these are unclear or contradict each
+ * Classifies a line as a sale, a return or neither. It considers these columns: the status, the entry type, the
+ * debit/credit indicator and the refunded amount. A line is invalid if their values are unclear or contradict each
  * other.
  */
 public final class EntryClassifier {
@@ -168,7 +168,7 @@ public final class EntryClassifier {
     /**
      * Returns the amount that the shop received: negative for a return, and reduced by any partial refund.
      *
-     * @param meaning the user's answer for this line, or null
+     * @param meaning how the user asked to treat the line, or null if no import option applies to it
      */
     BigDecimal computeSignedAmount(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning)
             throws InvalidLine {
@@ -217,7 +217,7 @@ public final class EntryClassifier {
         }
     }
 
-    /** Returns the normalized values of a field, one for each column that the field has. */
+    /** Returns the normalized values of a field in one line. There are several if the field has several columns. */
     private Stream<String> normalizeValues(Field field, List<String> cells) {
         String written = columns.text(field, cells);
         return written.isEmpty()

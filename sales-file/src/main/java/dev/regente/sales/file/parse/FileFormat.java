@@ -12,12 +12,12 @@ import java.util.Set;
  * @param hasDates false if no line has a date, in which case all sales get today's date
  * @param carriesDatesDown true if each date is given once and applies to all following sales
  * @param decimals the decimal separator
- * @param fields the number of fields of the line that has the fewest
+ * @param fields the smallest number of fields in any sale line
  * @param typesArePayments whether the entry type column holds payment methods, so that "debit" means a debit card
  * @param repeatedTables the first lines of tables that repeat the sales above them, such as a summary by day
  * @param debitMarkers for each unrecognized debit/credit column, by index, the value that marks a debit
- * @param orders the remaining amount of each multi-line order, by the number of its first line; see
- *     {@link OrderLineMerger}
+ * @param orders the amount in cents that remains of each multi-line order after refunds, by the number of its first
+ *     line; see {@link OrderLineMerger}
  */
 public record FileFormat(
         ParsedDate.Order order,

@@ -45,7 +45,7 @@ public final class FormatDetector {
     }
 
     /**
-     * Adds a line that is meant to be a sale, even if it is invalid.
+     * Examines the date, amount and cells of one sale line. Invalid sale lines are passed to this method too.
      *
      * @param isPayment whether the line's entry type is a payment method
      */

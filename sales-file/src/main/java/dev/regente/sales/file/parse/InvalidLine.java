@@ -15,7 +15,7 @@ public final class InvalidLine extends Exception {
     /**
      * Creates an error that is caused by one value.
      *
-     * @param reason the key of the message
+     * @param reason the error code, which is also the key for translating the message
      * @param detail the message in English, which may contain {@code {}} for the quoted value
      * @param value the invalid value, or an empty string
      */

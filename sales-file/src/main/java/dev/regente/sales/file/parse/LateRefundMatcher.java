@@ -51,10 +51,10 @@ public final class LateRefundMatcher {
     }
 
     /**
-     * Adds a line.
+     * Records one line of the order with the given order number.
      *
      * @param groupKey the store, till and date, as returned by {@link SaleParser#buildGroupKey}
-     * @param firstLine the number of the order's first line on this day
+     * @param firstLine the line number of the order's first line on the same day
      */
     public void add(String number, String groupKey, long total, List<String> cells, int firstLine) {
         int dayStart = groupKey.lastIndexOf('\n') + 1;
@@ -80,8 +80,8 @@ public final class LateRefundMatcher {
     }
 
     /**
-     * Returns the remaining amount for each matched line, by line number. The earliest line of an order gets the total
-     * minus all refunds, and its later lines are marked as skipped.
+     * Returns the amount in cents that remains after refunds for each line of a refunded order, by line number. The
+     * earliest line of an order gets the total minus all refunds, and its later lines are marked as skipped.
      *
      * @param remaining the remaining cents of each order when each day is considered separately; a line without an
      *     entry has its full total

@@ -21,19 +21,23 @@ import java.util.stream.Stream;
  * may be written once or repeated on each item's line.
  *
  * <p>Any line of an order may carry a refund or a cancellation. The file is therefore read twice: the first pass
- * computes the remaining amount of each order, and the second pass applies it.
+ * computes the remaining amount of each order (its total minus refunds), and the second pass uses that as the amount of
+ * the sale.
  */
 public final class OrderLineMerger {
     /**
      * The remaining amount of an order that was cancelled or fully refunded. Positive remaining amounts are in cents.
      */
     public static final long VOIDED = 0;
-    /** Used in place of a remaining amount if the user chose to skip one of the order's values. */
+    /**
+     * Used in place of a remaining amount if the user chose to skip lines with a certain cell value, and a line of the
+     * order has that value.
+     */
     static final long SKIPPED = -1;
     /** Used in place of a remaining amount if an unknown part of the order was refunded. */
     public static final long UNCLEAR = -2;
 
-    /** The line errors that are resolved if any line of the same order states the refunded amount. */
+    /** The codes of the line errors that no longer apply if any line of the same order states the refunded amount. */
     public static final Set<String> REFUND_REASONS =
             Set.of(EntryClassifier.VOIDED, EntryClassifier.PARTIAL_REFUND, EntryClassifier.UNCLEAR);
 
@@ -43,7 +47,8 @@ public final class OrderLineMerger {
      * @param first the number of the first line of its order
      * @param whole the line, with its empty store, date and amount cells filled in from the order's first line
      * @param fault why this line would not be imported on its own, or null
-     * @param isGuess true if the equal amount is the only sign that this line repeats the order total
+     * @param isGuess true if it is uncertain whether this line repeats the order total or is another item with the same
+     *     amount
      */
     public record Item(int first, Table.Line whole, InvalidLine fault, boolean isGuess) {}
 
@@ -83,8 +88,8 @@ public final class OrderLineMerger {
     /** The index of the order number column, or -1 if each line is a sale of its own. */
     private final int column;
     /**
-     * The first line of each order, as encoded by {@link #encodeLine}. The map is null unless the user gave
-     * {@code --once-per}.
+     * The first line of each order, as encoded by {@link #encodeLine}. The map is null unless the user named the order
+     * number column with {@code --once-per}.
      */
     private final HashedTextMap firstLines;
 
@@ -128,7 +133,10 @@ public final class OrderLineMerger {
                                                 : -1));
     }
 
-    /** Adds the next sale line and leaves the parser positioned on it. Returns null if the line belongs to no order. */
+    /**
+     * Adds the next sale line, and makes it the current line of {@link #parser}. Returns the line together with its
+     * order, or null if the line belongs to no order.
+     */
     public Item add(Table.Line line, LocalDate dateAbove) {
         parser.setLine(line);
         String number = column < 0 ? "" : Columns.cell(line.cells(), column);
@@ -249,8 +257,8 @@ public final class OrderLineMerger {
     }
 
     /**
-     * Returns the remaining amount of each order that cannot be determined from its first line alone, by the number of
-     * that line.
+     * Returns the remaining amounts of orders, keyed by the number of each order's first line. An order is left out if
+     * its first line alone determines its amount.
      */
     public Map<Integer, Long> computeRemaining() {
         boolean perLine = orders.values().stream().anyMatch(order -> order.hasSeveral && order.isPerItem);

@@ -139,7 +139,9 @@ public final class RepeatedTableDetector {
         }
     }
 
-    /** Returns whether this is the title of a table that sums up the sales above it, or lists something else. */
+    /**
+     * Returns whether {@code title} is the title of a table that sums up the sales above it, or lists something else.
+     */
     static boolean isOtherTable(String title) {
         return OTHER_TABLE.matcher(TextNormalizer.normalize(title)).matches();
     }

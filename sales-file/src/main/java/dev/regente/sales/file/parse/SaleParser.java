@@ -77,7 +77,8 @@ public final class SaleParser {
     private final ValueAnswers meanings;
 
     /**
-     * The currency that all sales must have. With {@code --guess} it is empty until the first line names a currency.
+     * The currency that all sales must have. If the user turned off all questions with {@code --guess}, it is empty
+     * until the first line names a currency.
      */
     private String currency;
 
@@ -121,7 +122,7 @@ public final class SaleParser {
     }
 
     /**
-     * Returns the sale in this line.
+     * Parses the current line and returns its sale.
      *
      * @param dateAbove the date to use if the line has no date, or null to let the server use its current date
      * @param id the id to use if the line has no id
@@ -279,7 +280,7 @@ public final class SaleParser {
         throw EntryClassifier.partlyRefundedError("");
     }
 
-    /** Returns the amount of this line alone, ignoring other lines of its order. It is negative for a return. */
+    /** Returns the amount of the current line alone, ignoring other lines of its order. It is negative for a return. */
     BigDecimal parseLineAmount(FileFormat format) throws InvalidLine {
         Meaning meaning = meanings.findMeaning(line.cells());
         if (meaning == Meaning.SKIP) {
@@ -369,7 +370,10 @@ public final class SaleParser {
         return cpf;
     }
 
-    /** Converts a number such as 3.4567890123E+10 to its digits if none of them is lost. */
+    /**
+     * Converts scientific notation such as 3.4567890123E+10 to plain digits, provided that no digit was rounded away.
+     * Returns any other text unchanged.
+     */
     private static String expandExponent(String written) {
         if (written.indexOf('+') < 0) {
             return written;
@@ -409,8 +413,8 @@ public final class SaleParser {
     }
 
     /**
-     * Truncates a text to the limit, or returns null if the text is empty. Web shops write whole sentences into these
-     * fields, and the beginning is enough.
+     * Truncates a text to {@code limit} characters, or returns null if the text is empty. Web shops write whole
+     * sentences into the payment and customer fields, and the beginning is enough.
      */
     private static String shorten(String text, int limit) {
         if (text.length() <= limit) {

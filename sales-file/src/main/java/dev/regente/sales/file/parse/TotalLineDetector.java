@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Recognizes lines that were never meant to be sales: totals, and sentences such as the time of printing. */
+/**
+ * Recognizes lines that were never meant to be sales: total lines, and lines of free text such as a note that says when
+ * the report was printed.
+ */
 public final class TotalLineDetector {
     /** The classification of a line. */
     public enum Kind {

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Applies the user's answers about cell values, such as {@code --skip Type=Transfer}, to the lines of a file. Not
- * thread-safe.
+ * Applies the user's answers about cell values to the lines of a file. An answer is an import option that says how to
+ * treat the lines with a certain value, such as {@code --skip Type=Transfer}. Not thread-safe.
  */
 public final class ValueAnswers {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
@@ -34,8 +34,8 @@ public final class ValueAnswers {
     }
 
     /**
-     * Returns whether the user gave an answer for some value of this column. Answers about empty cells or end-of-day
-     * totals do not count, because they imply nothing about the other values.
+     * Returns whether the user gave an answer for some value of the given column. Answers about empty cells or
+     * end-of-day totals do not count, because they imply nothing about the other values.
      */
     public boolean hasAnswerFor(int column) {
         return coveredColumns.contains(column);
@@ -68,8 +68,8 @@ public final class ValueAnswers {
     }
 
     /**
-     * Returns the cells with all answered values blanked, so that the built-in keywords cannot override the user's
-     * answer.
+     * Returns the cells with all answered values blanked, so that words which the parser recognizes by itself, such as
+     * "cancelled", cannot override the user's answer.
      */
     List<String> withoutAnsweredValues(List<String> cells) {
         List<String> rest = new ArrayList<>(cells);

@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
  * lines themselves.
  */
 public final class AmbiguityDetector {
-    /** Columns beyond this number are not examined. */
+    /** The maximum number of columns to examine. */
     private static final int MAX_COLUMNS = 300;
 
     private static final int MAX_STORES = 10;
@@ -139,7 +139,7 @@ public final class AmbiguityDetector {
      *
      * @param remaining the order's remaining cents, or a special value of {@link OrderLineMerger}; null if its full
      *     total remains
-     * @param cause why this line makes its order unclear, or null
+     * @param cause the error in this line that makes the amount of its order unknown, or null
      */
     public void addAdditionalItem(Table.Line line, int first, Long remaining, InvalidLine cause) {
         long written = parseWrittenCents(line.cells());
@@ -212,8 +212,8 @@ public final class AmbiguityDetector {
     }
 
     /**
-     * Returns possible causes of a total that differs from the expected one: answers that would give the expected
-     * total, and unused columns whose sum equals the difference.
+     * Returns possible causes of a total that differs from the expected one: import options that would give the
+     * expected total, and unused columns whose sum equals the difference.
      */
     public List<ImportQuestion.Choice> explainDifference(BigDecimal expected, OptionPreview preview)
             throws IOException {

@@ -25,7 +25,8 @@ public final class AmountColumnDetector {
     private static final int MAX_SHOWN = 10;
 
     /**
-     * A column is no longer examined once its non-numeric cells exceed both this limit and the number of its amounts.
+     * The number of non-numeric cells that are tolerated in a column. A column that has more, and has fewer amounts
+     * than non-numeric cells, is no longer examined.
      */
     private static final int MAX_TEXTS = 10;
 
@@ -65,7 +66,8 @@ public final class AmountColumnDetector {
 
         private int larger;
         /**
-         * The number of lines where this amount exceeds the chosen one by at most half, as an amount before fees would.
+         * The number of lines in which this column exceeds the chosen amount column by at most 50%, as an amount before
+         * fees would.
          */
         private int slightlyLarger;
 
@@ -158,7 +160,10 @@ public final class AmountColumnDetector {
         return MONEY.matcher(name).find() && !NOT_MONEY.matcher(name).find();
     }
 
-    /** Returns the options for using a column as the amount: unchanged and, for a price, multiplied by the quantity. */
+    /**
+     * Returns the ways to use the column at {@code index} as the sale amount: as it is and, if it may hold unit prices,
+     * multiplied by the quantity.
+     */
     static List<Candidate> listCandidates(List<String> names, List<String> labels, int index) {
         String label = labels.get(index);
         Candidate plain = new Candidate(label, Answers.assignColumnRole(Field.AMOUNT, label));
@@ -212,7 +217,7 @@ public final class AmountColumnDetector {
     }
 
     /**
-     * Returns whether it does not matter which of several amount headings is chosen, because gross and net amounts are
+     * Returns whether all columns with an amount heading would give the same result, because gross and net amounts are
      * equal or because no line would be imported anyway.
      */
     public boolean isChoiceIrrelevant(OptionPreview preview) throws IOException {

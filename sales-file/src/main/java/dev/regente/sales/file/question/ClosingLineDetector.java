@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Detects closing lines: lines that look like sales but hold the total of a day or shift, such as a till's end-of-day
- * report. A single amount may equal the total by chance. A line is therefore suspected only if its text also mentions a
- * closing, or if lines with its text hold the total on most days.
+ * report. The amount of an ordinary sale may equal that total by chance. A line is therefore suspected only if one of
+ * its cells also mentions a closing, or if on most days the line with the day's total has the same text in some column.
  */
 final class ClosingLineDetector {
     private static final int MAX_OPEN_DAYS = 100;
@@ -108,8 +108,8 @@ final class ClosingLineDetector {
     }
 
     /**
-     * Checks whether a finished day has a line with its total. That is the last line, or the first one if the file
-     * lists the newest sales first.
+     * Checks whether one line of a finished day holds the total of the day's other lines, and counts its labels if so.
+     * Only the day's last line is a candidate, or its first line if the file lists the newest sales first.
      */
     private void finishDay(DayTotals day) {
         if (day.lines < 3) {
@@ -160,8 +160,8 @@ final class ClosingLineDetector {
                 if (closingWords.apply(label.text())) {
                     choices.add(new ImportQuestion.Choice(value, lines.count, Money.fromCents(lines.cents), answers));
                 } else if (!isAnswered) {
-                    // The statistics miss earlier lines with this label, and ordinary sales may have it too. A preview
-                    // gives the exact numbers.
+                    // The statistics miss earlier lines with this label, and ordinary sales may have it too. Reading
+                    // the file again with these lines skipped gives their exact count and total.
                     for (ImportQuestion.Choice rest :
                             preview.evaluate(List.of(new OptionPreview.Candidate(value, answers.get(1))))) {
                         int count = sales - rest.lines();

@@ -22,8 +22,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Previews the effect of an import option. It reads the file with a candidate answer, exactly as the import would, and
- * reports the number and total of the resulting sales, so that the user can compare the choices.
+ * Previews the effect of an import option. Such an option is called an answer, because it resolves a question about the
+ * file. This class reads the file with a candidate answer, exactly as the import would, and reports the number and
+ * total of the resulting sales, so that the user can compare the choices.
  */
 public record OptionPreview(FileContent content, ImportOptions options, Catalog catalog, Reader reader) {
     /** Reads a file with the given options, without looking for questions or generating ids. */
@@ -85,8 +86,8 @@ public record OptionPreview(FileContent content, ImportOptions options, Catalog 
         long withAll = tried.isEmpty() ? 0 : hashResult(options);
         for (String answer : tried) {
             try {
-                // "sale" and "return" may just confirm the default. To see whether any line has the value, test whether
-                // skipping it changes the result.
+                // "sale" and "return" may just confirm the default. To see whether any line has the cell value that the
+                // answer names, test whether skipping such lines changes the result.
                 Answers other = answer.matches("(?s)(sale|return)=.*")
                         ? options.answers().and(List.of("skip" + answer.substring(answer.indexOf('='))))
                         : options.answers().without(answer);

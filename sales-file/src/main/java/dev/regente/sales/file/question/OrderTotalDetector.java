@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  * each item's line, and would then be counted several times.
  */
 final class OrderTotalDetector {
-    /** The maximum number of order number columns to track in full, because each one needs a hash per order. */
+    /**
+     * The maximum number of columns for which the amounts of all orders are remembered. Each such column needs memory
+     * for one hash per order.
+     */
     private static final int MAX_NAMED_COLUMNS = 2;
 
     /**
@@ -105,7 +108,7 @@ final class OrderTotalDetector {
         return INSTALMENT.matcher(columns.name(index)).find();
     }
 
-    /** Returns the answers that may change how repeated amounts count. */
+    /** Returns the import options that the user could give to decide how repeated amounts are counted. */
     List<OptionPreview.Candidate> listCandidateAnswers() {
         List<OptionPreview.Candidate> all = new ArrayList<>();
         for (CandidateColumn column : candidates) {
@@ -121,7 +124,7 @@ final class OrderTotalDetector {
     }
 
     /**
-     * Adds a line. Returns are ignored.
+     * Adds a line to the statistics. Lines for returned goods are ignored.
      *
      * @param isImported false if the line was rejected because of its repeated amount
      */

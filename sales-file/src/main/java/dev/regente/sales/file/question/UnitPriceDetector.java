@@ -72,7 +72,7 @@ final class UnitPriceDetector {
     }
 
     /**
-     * Returns the answer that multiplies the amounts by the quantities, or an empty list if the table has no
+     * Returns the import option that multiplies the amounts by the quantities, or an empty list if the table has no
      * quantities.
      */
     List<OptionPreview.Candidate> listCandidates() {

@@ -51,7 +51,7 @@ final class UnknownValueDetector {
 
     private static final Pattern PAYING = Pattern.compile("\\b(pag|pgto|pay|paid|financ)");
     private static final Pattern SHIPPING = Pattern.compile(EntryClassifier.SHIPPING);
-    /** The line errors that the user can resolve by saying what a value means. */
+    /** The codes of the line errors that the user can resolve by saying what a value means. */
     private static final Set<String> ANSWERABLE = Set.of("unclear-kind", "no-sale", "bad-voided-word", "instalment");
 
     /** The subject of a column, according to its heading. */
@@ -217,8 +217,8 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Returns the statistics for a value, creating them if needed. Returns null if the column has too many values to
-     * track this one.
+     * Returns the statistics for a value, creating them if needed. Returns null if the column has too many distinct
+     * values to track another.
      */
     private ValueStats getOrCreateStats(ColumnStats column, String cell, boolean isCause) {
         String text = TextNormalizer.truncate(cell);
@@ -298,8 +298,8 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Returns the answers about single values that would lower the imported total by {@code cents}, if nothing else
-     * changes.
+     * Returns the import options, such as skipping all lines with one value, each of which would lower the imported
+     * total by exactly {@code cents}.
      */
     List<OptionPreview.Candidate> findAnswersThatSubtract(long cents) {
         List<OptionPreview.Candidate> found = new ArrayList<>();
@@ -446,8 +446,8 @@ final class UnknownValueDetector {
     }
 
     /**
-     * Creates the choice for a value. Its numbers exclude lines that are left out for other reasons, because the answer
-     * would not affect them.
+     * Creates the entry for one value in a question to the user. The entry's line count and total exclude lines that
+     * are left out for other reasons, because the user's answer would not affect them.
      */
     private static ImportQuestion.Choice toChoice(ValueStats lines, List<String> answers) {
         int open = lines.counted + lines.refused;
@@ -461,7 +461,10 @@ final class UnknownValueDetector {
                         Answers.toDisplayText(lines.text), lines.all, Money.fromCents(lines.sum), answers);
     }
 
-    /** Returns the totals by value for the first columns that have only a few values, some of them unrecognized. */
+    /**
+     * Returns the totals by value for columns that have only a few distinct values, some of them unrecognized. The list
+     * is limited to {@link #MAX_BREAKDOWNS} columns.
+     */
     List<ColumnBreakdown> buildBreakdowns() {
         List<ColumnBreakdown> found = new ArrayList<>();
         for (ColumnStats column : tracked.values()) {

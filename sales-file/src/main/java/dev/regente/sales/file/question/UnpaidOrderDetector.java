@@ -60,7 +60,7 @@ final class UnpaidOrderDetector {
         }
     }
 
-    /** Returns whether another column, or an answer of the user, tells if this order was paid. */
+    /** Returns whether another column, or an import option, shows if the order in the given cells was paid. */
     private boolean isPaymentStatusKnown(List<String> cells) {
         boolean saysPaid = !columns.indexes(Field.PAID).contains(column)
                 && !columns.text(Field.PAID, cells).isEmpty();

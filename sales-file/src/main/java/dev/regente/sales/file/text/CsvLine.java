@@ -4,7 +4,8 @@ import java.util.regex.Pattern;
 
 /**
  * Formats the fields of a CSV file. A field that contains a separator is quoted, and quotes inside it are doubled. An
- * apostrophe is put before text that a spreadsheet would run as a formula, as in the server's own files.
+ * apostrophe is put before text that a spreadsheet would run as a formula. The sales server escapes its CSV exports in
+ * the same way.
  */
 public final class CsvLine {
     /**

@@ -12,8 +12,8 @@ public final class HashedTextList {
     private int size;
 
     /**
-     * Returns the 64-bit FNV-1a hash of a text, with a final mixing step. About one in ten million files of a million
-     * texts has a collision.
+     * Returns the 64-bit FNV-1a hash of a text, with a final mixing step. Among a million texts, the probability of a
+     * collision is about one in ten million.
      */
     public static long hash(String text) {
         long hash = 0xcbf29ce484222325L;
