@@ -12,17 +12,17 @@ final class ClusterOptions {
             names = "--nodes",
             split = ",",
             defaultValue = "3",
-            description = "Number of voters; give several to compare them (3).")
+            description = "Number of voting nodes; give several comma-separated values to compare them (default: 3).")
     List<Integer> sizes;
 
-    @Option(names = "--algorithm", split = ",", defaultValue = "bully", description = "bully, ring or both (bully).")
+    @Option(names = "--algorithm", split = ",", defaultValue = "bully", description = "Election algorithms to measure: bully, ring or bully,ring (default: bully).")
     List<String> algorithms;
 
     @Option(
             names = "--safety",
             split = ",",
             defaultValue = "tokens,leased",
-            description = "Safety levels to measure (tokens,leased).")
+            description = "Safety levels to measure, separated by commas (default: tokens,leased).")
     List<String> levels;
 
     @Mixin

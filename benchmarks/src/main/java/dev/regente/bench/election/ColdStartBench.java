@@ -23,7 +23,7 @@ public final class ColdStartBench extends Measurement {
     @Option(
             names = "--trials",
             defaultValue = "10",
-            description = "Number of cluster starts for each safety level (10).")
+            description = "Number of cluster starts for each safety level (default: 10).")
     private int trials;
 
     @Override

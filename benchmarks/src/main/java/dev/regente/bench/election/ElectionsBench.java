@@ -30,24 +30,24 @@ public final class ElectionsBench extends Measurement {
             names = "--count",
             split = ",",
             defaultValue = "1,100,1000",
-            description = "Number of elections on each node; give several to compare them (1,100,1000).")
+            description = "Number of elections on each node; give several comma-separated values to compare them (default: 1,100,1000).")
     private List<Integer> counts;
 
-    @Option(names = "--trials", defaultValue = "10", description = "Number of kills for each value of --count (10).")
+    @Option(names = "--trials", defaultValue = "10", description = "How many times a node is killed for each value of --count (default: 10).")
     private int trials;
 
     @Option(
             names = "--warm",
             defaultValue = "10s",
             converter = DurationConverter.class,
-            description = "Warm-up time before the idle cost is measured (10s).")
+            description = "Warm-up time before the idle cost is measured (default: 10s).")
     private Duration warm;
 
     @Option(
             names = "--window",
             defaultValue = "20s",
             converter = DurationConverter.class,
-            description = "How long the idle cost is measured (20s).")
+            description = "How long the idle cost is measured (default: 20s).")
     private Duration window;
 
     /** The cost of an idle node that takes part in {@code count} elections. */

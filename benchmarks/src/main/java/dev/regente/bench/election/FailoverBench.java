@@ -25,7 +25,7 @@ public final class FailoverBench extends Measurement {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--trials", defaultValue = "20", description = "Number of trials for each row of the table (20).")
+    @Option(names = "--trials", defaultValue = "20", description = "Number of trials for each row of the table (default: 20).")
     private int trials;
 
     @Option(
@@ -34,8 +34,8 @@ public final class FailoverBench extends Measurement {
             defaultValue = "kill,pause,stop,hand-off",
             description =
                     "How the leader is removed: kill (SIGKILL), pause (SIGSTOP, later SIGCONT), stop (SIGTERM), hand-off (a leadership"
-                            + " transfer) or floor (a transfer between the baseline programs of --floor). Windows has no pause and no stop"
-                            + " (kill,pause,stop,hand-off).")
+                            + " transfer) or floor (a transfer between the baseline programs of --floor). The modes pause and stop are not available on Windows"
+                            + " (default: kill,pause,stop,hand-off).")
     private List<String> modes;
 
     @Option(
@@ -44,7 +44,7 @@ public final class FailoverBench extends Measurement {
                     + " messages and make the same disk writes, and do nothing else.")
     private boolean floor;
 
-    @Option(names = "--embedded", description = "Also measure a program that embeds the library, without JVM options.")
+    @Option(names = "--embedded", description = "Also measure a sample application that embeds Regente and runs with default JVM options.")
     private boolean embedded;
 
     @Option(
@@ -76,7 +76,7 @@ public final class FailoverBench extends Measurement {
                             + " Needs kubectl, and the right to read /metrics.")
     private boolean withKubernetes;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random waits between trials (1).")
+    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random waits between trials (default: 1).")
     private long seed;
 
     @Override

@@ -34,14 +34,14 @@ public final class IdleBench extends Measurement {
             names = "--warm",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "Warm-up time (60s). With less, the JIT compiler has not yet compiled the baseline program.")
+            description = "Warm-up time before measuring (default: 60s). A shorter time distorts the results, because the JIT compiler has not finished.")
     private Duration warm;
 
     @Option(
             names = "--window",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "How long the cost is measured (60s).")
+            description = "How long the cost is measured (default: 60s).")
     private Duration window;
 
     /** A program that does nothing. It shows the cost of a JVM without any of Regente's code. */

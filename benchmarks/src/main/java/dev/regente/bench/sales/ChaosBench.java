@@ -25,16 +25,16 @@ public final class ChaosBench extends Measurement {
             names = "--nodes",
             split = ",",
             defaultValue = "3",
-            description = "Number of nodes, 3 to 9; several are measured one after the other (3).")
+            description = "Number of nodes, 3 to 9; give several comma-separated values for one run each (default: 3).")
     private List<Integer> sizes;
 
-    @Option(names = "--minutes", defaultValue = "10", description = "Length of the run in minutes (10).")
+    @Option(names = "--minutes", defaultValue = "10", description = "Length of the run in minutes (default: 10).")
     private double minutes;
 
-    @Option(names = "--clients", defaultValue = "6", description = "Number of clients (6).")
+    @Option(names = "--clients", defaultValue = "6", description = "Number of clients (default: 6).")
     private int clients;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed for the faults (1).")
+    @Option(names = "--seed", defaultValue = "1", description = "Random seed for choosing the faults (default: 1).")
     private long seed;
 
     @Option(
@@ -58,7 +58,7 @@ public final class ChaosBench extends Measurement {
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Write the clients' history to this file, for Knossos or Porcupine. Requires a single"
+            description = "Write the clients' history to this file, for a linearizability checker such as Knossos or Porcupine. Requires a single"
                     + " value of --nodes.")
     private Path historyFile;
 

@@ -248,7 +248,7 @@ final class ChaosCluster implements AutoCloseable {
             try {
                 database.undoFaults();
             } catch (SQLException e) {
-                throw new IOException("the database cannot be repaired: " + e.getMessage(), e);
+                throw new IOException("cannot undo the faults that were injected into the database: " + e.getMessage(), e);
             }
         }
     }

@@ -249,7 +249,7 @@ final class ChaosRun {
         String tomorrow = "&from=" + LocalDate.now(ChaosCluster.ZONE).plusDays(1);
         for (int id : cluster.ids()) {
             checkCount(
-                    "with a date in the future, node " + id + " has ",
+                    "counting only sales dated in the future, node " + id + " has ",
                     ChaosClient.fetchCountOnNode(cluster.servers().port(id), manager, tomorrow),
                     0);
         }

@@ -71,7 +71,7 @@ final class HistoryFile {
                     case SUM -> Long.toString(call.count());
                     case VOIDED, OTHER_CONTENT ->
                         throw new IllegalArgumentException(
-                                "the history file has no format for this request's answer: " + call);
+                                "cannot write the history file: its format cannot represent the response to " + call);
                 };
         boolean answered = call.answer() != Answer.NONE;
         add(call, false, process, "invoke", function, function.equals("cas") ? value : "nil");

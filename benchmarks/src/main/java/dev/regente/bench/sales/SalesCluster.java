@@ -179,7 +179,7 @@ public final class SalesCluster implements AutoCloseable {
             } catch (IOException e) {
                 if (System.nanoTime() > end) {
                     throw new IOException(
-                            "the principal did not start serving within three minutes: "
+                            "the preferred leader did not start serving within three minutes: "
                                     + processes.lastLines(principal()),
                             e);
                 }

@@ -90,7 +90,7 @@ public final class Answers {
         for (String text : texts) {
             add(text, all);
             if (all.size() > MAX_ANSWERS) {
-                throw new IllegalArgumentException("there are more than " + MAX_ANSWERS + " answers");
+                throw new IllegalArgumentException("too many import options: at most " + MAX_ANSWERS + " are allowed");
             }
         }
         return new Answers(all);
@@ -124,13 +124,13 @@ public final class Answers {
             }
             case "store-name" -> {
                 int equals = argument.lastIndexOf('=');
-                require(equals > 0, text, "NAME=ID: the name in the file, and the id of the store");
+                require(equals > 0, text, "NAME=ID, where NAME is a store name in the file and ID is the id of a known store");
                 StoreName store =
                         new StoreName(comparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
                 all.put("store " + store.name(), new Answer(text, store));
             }
             case "once-per" -> {
-                require(!argument.isBlank(), text, "the column with the numbers of orders");
+                require(!argument.isBlank(), text, "the heading of the column that holds the order numbers");
                 all.put(ORDERS, new Answer(text, argument));
             }
             case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));

@@ -72,7 +72,7 @@ public final class AccountCommands {
     }
 
     /** Opens a session and saves it for the next commands. */
-    @Command(name = "login", description = "Log in; the password is typed or piped, never an argument.")
+    @Command(name = "login", description = "Log in. Reads the password from a prompt or standard input.")
     public static final class Login extends SalesAction {
         @Mixin
         private CpfOption user;
@@ -108,7 +108,7 @@ public final class AccountCommands {
     @Command(
             name = "password",
             header = "Change your password.",
-            description = "Change your password; the old and the new one are typed or piped, one line each.")
+            description = "Change your password. The old and the new password are read from a prompt or standard input, one line each.")
     public static final class Password extends SalesAction.Change {
         @Mixin
         private PasswordOption password;
@@ -127,7 +127,7 @@ public final class AccountCommands {
     @Command(
             name = "register",
             header = "Open your own account as a seller.",
-            description = "Open your own account as a seller; its password is typed or piped, never an argument.")
+            description = "Open your own account as a seller. The password is read from a prompt or standard input.")
     public static final class Register extends SalesAction.Change {
         @Mixin
         private AccountOptions account;
@@ -147,7 +147,7 @@ public final class AccountCommands {
     @Command(
             name = "add-user",
             header = "Open an account (managers only).",
-            description = "Open an account (managers only); its password is typed or piped, never an argument.")
+            description = "Open an account (managers only). The password is read from a prompt or standard input.")
     public static final class AddUser extends SalesAction.Change {
         @Mixin
         private AccountOptions account;
@@ -194,7 +194,7 @@ public final class AccountCommands {
             name = "reset-password",
             header = "Set somebody else's password (managers only).",
             description = {
-                "Set somebody else's password (managers only); it is typed or piped, never an argument.",
+                "Set somebody else's password (managers only). The password is read from a prompt or standard input.",
                 "This also unlocks the account, or opens a closed one."
             })
     public static final class ResetPassword extends SalesAction.Change {

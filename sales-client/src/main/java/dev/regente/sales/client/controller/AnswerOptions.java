@@ -51,8 +51,8 @@ final class AnswerOptions {
 
     @Option(
             names = "--guess",
-            description = "Ask nothing and use no saved layout: treat every unrecognized line as a sale, as in"
-                    + " release 0.3. The sum may be wrong.")
+            description = "Ask no questions, ignore saved options, and treat every unrecognized line as a sale, as in"
+                    + " release 0.3. The imported total may be wrong.")
     private boolean guess;
 
     @Option(
@@ -75,7 +75,7 @@ final class AnswerOptions {
             throw new IllegalArgumentException("--once-per and --each-line contradict each other: give one");
         }
         if (guess && savesLayout) {
-            throw new IllegalArgumentException("--guess cannot be saved: leave out --guess or --save-layout");
+            throw new IllegalArgumentException("--guess cannot be combined with --save-layout: leave out one of them");
         }
         List<String> texts = new ArrayList<>();
         columns.forEach(text -> texts.add("column=" + text));

@@ -75,7 +75,7 @@ final class Converters {
         @Override
         public Locale convert(String text) {
             if (!text.matches("pt|en")) {
-                throw new TypeConversionException("'" + text + "' is not pt or en");
+                throw new TypeConversionException("'" + text + "' is not a supported language: use pt or en");
             }
             return Locale.forLanguageTag(text);
         }
@@ -86,7 +86,7 @@ final class Converters {
         @Override
         public Duration convert(String text) {
             if (!text.matches("[1-9]\\d{0,8}(ms|s|m)")) {
-                throw new TypeConversionException("'" + text + "' is not a time like 500ms, 30s or 2m");
+                throw new TypeConversionException("'" + text + "' is not a duration like 500ms, 30s or 2m");
             }
             long number = Long.parseLong(text.replaceAll("\\D", ""));
             return text.endsWith("ms")

@@ -89,10 +89,10 @@ public final class ImportCommand extends SalesAction.Change {
 
     /** The options for the order of day and month in dates like 02/11/2026. */
     static final class DateOrderOptions {
-        @Option(names = "--day-first", description = "02/11/2026 is the second of November.")
+        @Option(names = "--day-first", description = "Read dates with the day first: 02/11/2026 is 2 November.")
         private boolean dayFirst;
 
-        @Option(names = "--month-first", description = "02/11/2026 is the eleventh of February.")
+        @Option(names = "--month-first", description = "Read dates with the month first: 02/11/2026 is 11 February.")
         private boolean monthFirst;
 
         List<String> toAnswers() {

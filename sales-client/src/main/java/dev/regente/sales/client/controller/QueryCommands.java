@@ -36,14 +36,14 @@ public final class QueryCommands {
                 names = "--from",
                 paramLabel = "DAY",
                 converter = Converters.Day.class,
-                description = "First day, like 31/01/2023 or 2023-01-31.")
+                description = "First day of the period, like 31/01/2023 or 2023-01-31.")
         private String from;
 
         @Option(
                 names = "--to",
                 paramLabel = "DAY",
                 converter = Converters.Day.class,
-                description = "Last day, included.")
+                description = "Last day of the period, inclusive.")
         private String to;
     }
 
@@ -56,7 +56,7 @@ public final class QueryCommands {
                 names = "--voided",
                 arity = "1",
                 paramLabel = "true|false",
-                description = "Only voided sales (true), or only the others (false).")
+                description = "Select only voided sales (true), or only sales that are not voided (false).")
         private Boolean voided;
 
         SalesQuery toQuery(int limit, String after) {
@@ -134,7 +134,7 @@ public final class QueryCommands {
         @Option(
                 names = "--after",
                 paramLabel = "PLACE",
-                description = "Continue after this position, which the previous page prints.")
+                description = "Show the next page. Use the value printed at the end of the previous page.")
         private String after;
 
         @Override

@@ -43,13 +43,13 @@ public final class SalesOptions {
             scope = ScopeType.INHERIT,
             paramLabel = "pt|en",
             converter = Converters.Language.class,
-            description = "Language; by default the system's.")
+            description = "The language of messages (default: the system's language).")
     private Locale language;
 
     @Option(
             names = "--json",
             scope = ScopeType.INHERIT,
-            description = "Print one JSON object on standard output, for programs; errors too.")
+            description = "Print the result or the error as JSON on standard output.")
     private boolean json;
 
     @Option(
@@ -66,7 +66,7 @@ public final class SalesOptions {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = Converters.DurationConverter.class,
-            description = "How long to keep trying across a failover (default: 30s).")
+            description = "How long to retry a request while no server can handle it, as during a failover (default: 30s).")
     private Duration deadline;
 
     @Option(

@@ -18,14 +18,14 @@ public final class SellCommand extends SalesAction.Change {
     @Option(names = "--store", required = true, paramLabel = "ID", description = "The store, as listed by 'stores'.")
     private String store;
 
-    @Option(names = "--amount", required = true, paramLabel = "VALUE", description = "For example 199,90 or 199.90.")
+    @Option(names = "--amount", required = true, paramLabel = "VALUE", description = "The amount of the sale, such as 199,90 or 199.90.")
     private String amount;
 
     @Option(
             names = "--date",
             paramLabel = "DAY",
             converter = Converters.Day.class,
-            description = "The day of the sale; today when left out.")
+            description = "The date of the sale (default: today).")
     private String date;
 
     @Option(names = "--payment", paramLabel = "TEXT", description = "The payment method, for example pix.")

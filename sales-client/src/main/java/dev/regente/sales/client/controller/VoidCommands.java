@@ -28,7 +28,7 @@ public final class VoidCommands {
             @Parameters(paramLabel = "ID", description = "The id of the sale.")
             private String id;
 
-            @Option(names = "--import", paramLabel = "ID", description = "All sales of this import, see 'imports'.")
+            @Option(names = "--import", paramLabel = "ID", description = "Void all sales of the import with this id, as listed by 'imports'.")
             private String importId;
         }
 
@@ -36,7 +36,7 @@ public final class VoidCommands {
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
-                description = "The reason, which is kept with the sale.")
+                description = "The reason for voiding, which is stored with the sale.")
         private String reason;
 
         @Option(names = "--yes", description = "Do not ask for confirmation.")
@@ -80,14 +80,14 @@ public final class VoidCommands {
     /** Restores a voided import. */
     @Command(name = "restore", description = "Restore a voided import (managers only).")
     public static final class Restore extends SalesAction.Change {
-        @Option(names = "--import", required = true, paramLabel = "ID", description = "The import, see 'imports'.")
+        @Option(names = "--import", required = true, paramLabel = "ID", description = "The id of the import, as listed by 'imports'.")
         private String importId;
 
         @Option(
                 names = "--reason",
                 required = true,
                 paramLabel = "TEXT",
-                description = "The reason, which is kept in the audit trail.")
+                description = "The reason for restoring, which is stored in the audit trail.")
         private String reason;
 
         @Option(

@@ -77,7 +77,7 @@ public final class SessionFile {
         }
         try {
             if (Files.size(file) > LIMIT_BYTES) {
-                throw new IOException("it is too large: delete it and log in again");
+                throw new IOException("the file is too large: delete it and log in again");
             }
             JsonNode saved = json.readTree(Files.readAllBytes(file));
             List<NodeAddress> nodes = new ArrayList<>();
@@ -86,10 +86,10 @@ public final class SessionFile {
             }
             String token = saved.path("token").asText("");
             if (token.isEmpty()) {
-                throw new IOException("it has no token: log in again");
+                throw new IOException("the file has no session token: log in again");
             }
             if (nodes.isEmpty()) {
-                throw new IOException("it lists no servers: log in again");
+                throw new IOException("the file lists no servers: log in again");
             }
             Session session = new Session(
                     token, saved.path("name").asText(""), saved.path("role").asText(""));
@@ -141,7 +141,7 @@ public final class SessionFile {
         AclFileAttributeView acl = Files.getFileAttributeView(fresh, AclFileAttributeView.class);
         if (acl == null) {
             Files.delete(fresh);
-            throw new IOException("this file system cannot hide a file from other users");
+            throw new IOException("the file system cannot keep the session file private: choose another location with --session-file");
         }
         acl.setAcl(List.of(AclEntry.newBuilder()
                 .setType(AclEntryType.ALLOW)
@@ -162,7 +162,7 @@ public final class SessionFile {
     private SalesException createUnusableError(Exception e) {
         String message = e.getMessage() == null ? e.getClass().getSimpleName() : e.getMessage();
         boolean damaged = e instanceof JsonProcessingException;
-        String reason = damaged ? "it is damaged: delete it and log in again" : SafeText.of(message);
+        String reason = damaged ? "the file is damaged: delete it and log in again" : SafeText.of(message);
         return SalesException.notDone(SalesException.Kind.SESSION_FILE, file.toString(), reason);
     }
 }

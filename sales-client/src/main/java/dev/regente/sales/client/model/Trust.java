@@ -50,7 +50,7 @@ public record Trust(SSLContext context) {
             Collection<? extends Certificate> all =
                     CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(read(file)));
             if (all.isEmpty()) {
-                throw new IllegalArgumentException(file + " holds no certificate in PEM");
+                throw new IllegalArgumentException(file + " holds no certificate in PEM format");
             }
             KeyStore roots = KeyStore.getInstance("PKCS12");
             roots.load(null, null);
@@ -68,7 +68,7 @@ public record Trust(SSLContext context) {
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(file + " holds no certificate in PEM", e);
+            throw new IllegalArgumentException(file + " holds no certificate in PEM format", e);
         }
     }
 
@@ -85,7 +85,7 @@ public record Trust(SSLContext context) {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IOException("it has more than " + MAX_BYTES + " bytes");
+                throw new IOException("the certificate file is larger than the limit of " + MAX_BYTES + " bytes");
             }
             return bytes;
         }

@@ -150,7 +150,7 @@ public abstract class ExportFile implements Closeable {
         @Override
         void add(List<String> cells) throws IOException {
             if (++row == MAX_ROWS) {
-                throw new IOException("a workbook has no room for more than " + (MAX_ROWS - 1)
+                throw new IOException("an Excel workbook cannot hold more than " + (MAX_ROWS - 1)
                         + " sales: export a shorter period, or a .csv file");
             }
             for (int column = 0; column < cells.size(); column++) {

@@ -260,7 +260,7 @@ public final class SaleParser {
     }
 
     private static InvalidLine skippedError() {
-        return new InvalidLine(EntryClassifier.SKIPPED, "this line is skipped");
+        return new InvalidLine(EntryClassifier.SKIPPED, "this line is skipped because it matches a --skip option");
     }
 
     private BigDecimal resolveOrderAmount(long cents, FileFormat format) throws InvalidLine {
@@ -361,7 +361,7 @@ public final class SaleParser {
         String name = found.isPresent() ? written : SafeText.of(written);
         if (isDamaged(written)) {
             throw new InvalidLine(
-                    "damaged-seller", "a spreadsheet cut the CPF to " + name + ": format the column as text", name);
+                    "damaged-seller", "a spreadsheet turned the seller's CPF into the rounded number " + name + ": format the column as text", name);
         }
         String cpf = found.orElseThrow(() -> new InvalidLine("unknown-seller", "there is no seller " + name, name));
         if (cpf.isEmpty()) {
