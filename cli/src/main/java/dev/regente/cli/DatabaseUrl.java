@@ -50,7 +50,7 @@ final class DatabaseUrl {
         }
         pool.setJdbcUrl(url);
         pool.setMinimumIdle(1);
-        // The second connection retries a statement when the first connection stops responding.
+        // A second connection is needed to retry a statement when the first one stops responding.
         pool.setMaximumPoolSize(2);
         pool.setConnectionTimeout(CONNECT_MILLIS);
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.com.zaxxer.hikari", "error");

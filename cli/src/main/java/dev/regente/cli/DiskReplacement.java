@@ -14,8 +14,8 @@ import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
 /**
- * {@code regente node replace}: lets an empty data directory take the place of a voter's lost one, and prints what the
- * node is waiting for.
+ * {@code regente node replace}: replaces the lost data directory of a voting node with an empty directory, and prints
+ * what the node is waiting for.
  *
  * @param election an election that was started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
  * @param hasExistingVotes whether an event {@linkplain #indicatesExistingVotes has shown} that the data directory
@@ -25,8 +25,8 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /**
-     * How long a node that is not configured as one of several voters waits for a member to connect. Members dial a
-     * missing node every second.
+     * How long to wait for a cluster member to connect, if this node's configuration lists it as an observer or as the
+     * only voter. Members try to connect to a missing node every second.
      */
     private static final long CONNECT_WAIT_MILLIS = 8_000;
 
@@ -64,8 +64,8 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
 
     int run() {
         try (election) {
-            // This first query may overtake the request to replace the disk. All later queries are answered after that
-            // request.
+            // Discard the first result of explain(), because it may be computed before the election has handled the
+            // request to replace the disk. All later results are computed after that request.
             election.explain();
             CountDownLatch pause = new CountDownLatch(1);
             String lastReason = "";

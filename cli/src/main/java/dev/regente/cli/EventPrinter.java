@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Prints the events of a node, one per line, as JSON or text. The same explanation is printed at most every ten
- * seconds, because a rejected peer retries ten times a second. Not thread-safe.
+ * Prints the events of a node, one per line, as JSON or text. Identical diagnostic ({@code EXPLAIN}) events are printed
+ * at most every ten seconds, because a peer whose connection is rejected causes ten of them a second. Not thread-safe.
  */
 final class EventPrinter implements Consumer<ElectionEvent> {
     static final DateTimeFormatter CLOCK =

@@ -16,8 +16,8 @@ final class HelpLayout {
     /** Installs this layout on a command and all of its subcommands. */
     static void apply(CommandLine line) {
         Map<String, IHelpSectionRenderer> sections = line.getHelpSectionMap();
-        // A header is the one-line summary in the parent's list of commands. The command's own help shows the
-        // description instead.
+        // Hide picocli's header, which is only the one-line summary for the parent's list of commands. The command's
+        // own help shows the description instead.
         sections.put(UsageMessageSpec.SECTION_KEY_HEADER, help -> "");
         sections.put(
                 UsageMessageSpec.SECTION_KEY_DESCRIPTION,

@@ -9,7 +9,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Implements {@code --probe}, which shows that {@code isLeader()} is correct directly after a pause of the process,
- * when a cached answer would be wrong. It polls {@code isLeader()}, and prints the first result after each pause.
+ * when a cached answer would be wrong. This class polls {@code isLeader()}, and prints the first result after each
+ * pause.
  */
 final class LeadProbe {
     private static final long MIN_PAUSE_NANOS = 50_000_000;

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that it can
- * still be killed before the lease expires.
+ * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that SIGKILL can
+ * follow before the leader's lease expires.
  *
  * <p>A {@link ProgramGuard} kills the program when this process is killed. While this process is paused, however,
  * nothing stops the program.
@@ -28,7 +28,7 @@ final class LeaderOnlyProgram {
     /** The safety margin between SIGKILL and the expiry of the lease. */
     static final Duration MARGIN = Duration.ofMillis(200);
 
-    /** How often the leadership is checked, because a higher term can end it before the lease expires. */
+    /** How often the leadership is checked, because a higher term can end the leadership before the lease expires. */
     private static final long POLL_MILLIS = 50;
 
     /** A message is logged if a process is still running this long after SIGKILL. */
@@ -69,8 +69,8 @@ final class LeaderOnlyProgram {
     }
 
     /**
-     * Returns whether the program may start or keep running. That requires enough remaining lease to stop it in time,
-     * and no pending shutdown or leadership transfer.
+     * Returns whether the program may start or keep running. That requires enough remaining lease time to stop the
+     * program before the lease expires, and no pending shutdown or leadership transfer.
      */
     boolean mayRun(Lead lead) {
         return !closed && !transferWanted && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
@@ -87,8 +87,8 @@ final class LeaderOnlyProgram {
     /**
      * Starts the program and waits until all of its processes have exited.
      *
-     * @param leaseLeft the time during which no other node can become leader. It can outlast {@code lead}, which also
-     *     ends when this node gets a new token
+     * @param leaseLeft the time during which no other node can become leader. This time can outlast {@code lead},
+     *     because a {@link Lead} also ends when this node gets a new fencing token
      * @return the exit status of the main process, or an empty result if this class stopped the program
      */
     OptionalInt run(Lead lead, RemainingLease leaseLeft) throws IOException, InterruptedException {

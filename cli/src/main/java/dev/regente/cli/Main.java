@@ -93,7 +93,8 @@ public final class Main {
         }
         setOutputEncodingProperties();
         if (System.getProperty(ADDRESS_CACHE_SECONDS) == null) {
-            // The default of 30 s is too long when nodes are waiting for a peer whose address has changed.
+            // The JVM's default DNS cache time of 30 s is too long when nodes are waiting for a peer whose address has
+            // changed.
             System.setProperty(ADDRESS_CACHE_SECONDS, "2");
         }
         if (args.length > 0 && args[0].equals("sim")) {
@@ -103,8 +104,8 @@ public final class Main {
         if (args.length > 0 && SERVERS.contains(args[0])) {
             exitOnFatalError(args[0]);
             if ("10".equals(Security.getProperty(FAILURE_CACHE_SECONDS))) {
-                // Shorten the JDK's default of 10 s, because a container's host name cannot be resolved while it
-                // restarts.
+                // Cache failed DNS lookups for less than the JDK's default of 10 s, because a container's host name
+                // cannot be resolved while it restarts.
                 Security.setProperty(FAILURE_CACHE_SECONDS, "1");
             }
         }
@@ -239,7 +240,7 @@ public final class Main {
 
     /**
      * Creates the command line of {@code regente sim} with only the requested subcommand, because creating all twenty
-     * takes as long as a short simulation.
+     * subcommands takes as long as a short simulation.
      */
     static CommandLine createSimulatorCommandLine(Object command, String... rest) {
         for (Class<?> type = command.getClass(); rest.length > 0 && type != Object.class; type = type.getSuperclass()) {
@@ -313,7 +314,8 @@ public final class Main {
         if (e.getMessage() == null) {
             return e.getClass().getSimpleName();
         }
-        // A broken build may also lack the library class that toSingleLine needs. Such a message quotes no input.
+        // If a class is missing, skip toSingleLine, which needs a library class that may be missing too. Such a message
+        // contains no user input, so it is safe to print.
         return isMissingClass(e) || isMissingClass(e.getCause()) ? e.getMessage() : toSingleLine(e.getMessage());
     }
 

@@ -54,8 +54,9 @@ public final class ManualCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the error message for a missing site, which points to the Markdown pages. They are beside the launcher
-     * in a clone, one level up in an archive, and in the documentation directory on Debian.
+     * Returns the error message for a missing site, which points to the Markdown pages. Those pages are next to the
+     * launcher script in a Git clone, one directory higher in a release archive, and in the documentation directory of
+     * a Debian package.
      */
     private static String formatMissingSiteMessage(Path launchers) {
         Path first = Stream.of("docs", "../docs", "../../doc/regente/docs")

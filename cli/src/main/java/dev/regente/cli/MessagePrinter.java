@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /**
  * Prints the messages in a node's trace, like {@code 2 -> 3 ELECTION}, without heartbeats and acknowledgements. The
- * event loop only queues lines; if the terminal is too slow, they are dropped and counted.
+ * node's event loop only adds trace lines to a queue, and a background thread prints them. If the queue is full,
+ * further lines are dropped and counted.
  */
 final class MessagePrinter implements Consumer<String> {
     static final int MAX_QUEUED = 4_096;

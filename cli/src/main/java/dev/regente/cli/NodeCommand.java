@@ -164,8 +164,8 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     /**
-     * Gives the new files to the owner of the data directory. An administrator may run the replacement, but the node's
-     * user must be able to open the files.
+     * Changes the owner of the files in the data directory to the directory's owner. An administrator may run {@code
+     * regente node replace}, but the user who runs the node must be able to open the files.
      */
     private void giveToOwnerOfDirectory() {
         try (Stream<Path> files = Files.list(node.data)) {

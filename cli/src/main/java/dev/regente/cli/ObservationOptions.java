@@ -111,8 +111,8 @@ final class ObservationOptions {
     }
 
     /**
-     * Starts the HTTP endpoint, if requested, before the node starts. The endpoint's address is reported as the first
-     * event.
+     * Starts the HTTP endpoint, if requested, before the node starts. The endpoint's address is passed to {@code
+     * events} as a diagnostic event.
      */
     void startHttp(Election election, Consumer<ElectionEvent> events) throws IOException {
         if (http == null) {

@@ -93,8 +93,8 @@ final class OptionsFiles {
             } else if (OPEN_QUOTE.matcher(plain.group()).matches()) {
                 throw new IllegalArgumentException(place + ": a value begins with a quote and does not end with one");
             } else if (plain.group().contains("#")) {
-                // Earlier releases cut the value at the #. Using the whole value now could point a node at a
-                // different, empty directory.
+                // Reject the value, because earlier releases truncated it at the #. Silently using the whole value
+                // could make an upgraded node use a different, empty data directory.
                 throw new IllegalArgumentException(
                         place + ": a value contains #; put the value in quotes, or a space before a comment");
             } else {

@@ -15,7 +15,8 @@ final class ProgramGuard implements AutoCloseable {
     /**
      * The watchdog script. Each input line lists the known processes as {@code PID:START}; the start time
      * distinguishes a process from a later one with the same id. After killing those, the script kills all processes
-     * that carry the marker {@code $1}. It repeats that, because processes may fork meanwhile.
+     * whose environment or resource limits contain {@code $1}, a random number that the program's processes inherit.
+     * The script repeats this search, because processes may fork meanwhile.
      */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM TSTP
@@ -47,8 +48,8 @@ final class ProgramGuard implements AutoCloseable {
     }
 
     /**
-     * Replaces the known processes, each given as {@code PID:START}. Returns false if the shell was killed.
-     * Thread-safe.
+     * Replaces the list of processes that the watchdog must kill, each given as {@code PID:START}. Returns false if the
+     * shell was killed. Thread-safe.
      */
     boolean watch(List<String> processes) {
         try {

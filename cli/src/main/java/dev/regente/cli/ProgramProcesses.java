@@ -35,13 +35,13 @@ final class ProgramProcesses implements AutoCloseable {
     /** The index of the thread count in {@code /proc/PID/stat}, counted from the state field. */
     private static final int THREADS = 17;
 
-    /** The index of the start time in that file. The time is in units of {@link #TICK}. */
+    /** The index of the start time in {@code /proc/PID/stat}. The time is in units of {@link #TICK}. */
     private static final int START = 19;
 
     private static final Duration TICK = Duration.ofMillis(10);
     /** The interval between two scans for descendants, each of which reads the list of all processes. */
     private static final Duration SCAN_INTERVAL = Duration.ofSeconds(1);
-    /** The longest time between two searches while the program stops. */
+    /** The longest time between two searches for the program's processes while the program is stopping. */
     private static final long SEARCH_MILLIS = 50;
 
     /**
@@ -130,8 +130,8 @@ final class ProgramProcesses implements AutoCloseable {
      * because they may be part of the program's clean-up.
      */
     private void terminateAndAwait() {
-        // This thread has just started, so its start time is the current time on the clock of /proc. The signals
-        // follow in a later tick.
+        // This thread has just started, so its start time gives the current time in the clock ticks that /proc uses.
+        // Then wait one tick, so that processes that start after SIGTERM have a later start time.
         long now = parseTicks(readStatField("thread-self", START));
         LockSupport.parkNanos(TICK.toNanos());
         if (!LINUX) {
@@ -166,7 +166,7 @@ final class ProgramProcesses implements AutoCloseable {
         guard.close();
     }
 
-    /** Sends the known processes to the guard, and restarts the guard if somebody has killed it. */
+    /** Sends the list of known processes to the {@link ProgramGuard}, and restarts the guard if it was killed. */
     private void updateGuard() {
         List<String> processes = listKnownRunning().stream()
                 .map(each -> each.pid() + ":" + readStatField(each.pid(), START))

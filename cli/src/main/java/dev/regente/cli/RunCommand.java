@@ -116,7 +116,8 @@ public final class RunCommand implements Callable<Integer> {
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
-            // Leadership is sticky, because the return of a higher-priority node is no reason to restart the program.
+            // The current leader is never preempted, because the return of a higher-priority node is no reason to
+            // restart the program.
             ElectionBuilder builder = node.createBuilder()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
@@ -130,7 +131,7 @@ public final class RunCommand implements Callable<Integer> {
                         }
                     });
             if (!node.hasStore()) {
-                // With sticky leadership, only a membership change requests a leadership transfer.
+                // Without preemption, only a membership change requests a leadership transfer.
                 builder.asksBeforeHandOff();
             }
             observation.configure(node.id, builder);
@@ -199,8 +200,8 @@ public final class RunCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the remaining lease. Waits briefly first, because a leader that switches to a new token has no
-     * leadership for a moment.
+     * Returns the remaining lease. Waits briefly for leadership first, because {@code election.lead()} is empty for a
+     * moment while the leader switches to a new fencing token.
      */
     static Duration awaitRemainingLease(Election election) throws InterruptedException {
         election.awaitLeader(TOKEN_SWITCH_WAIT);

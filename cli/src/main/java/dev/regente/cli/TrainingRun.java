@@ -44,7 +44,7 @@ final class TrainingRun {
             }
         }
         if (!args[0].equals("node")) {
-            // The full training runs scenarios too, because the labs use the same classes.
+            // The training of kind "full" also runs simulator scenarios, because the labs use the same classes.
             Main.run(new String[] {"sim", "run", "principal-returns", "--seed=1"}, NULL_OUTPUT, NULL_OUTPUT);
             runScenarioFile(Path.of(args[1]).resolve("training.yaml"));
         }

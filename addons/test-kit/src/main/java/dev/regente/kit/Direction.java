@@ -37,8 +37,8 @@ public final class Direction {
     }
 
     /**
-     * Delays each chunk of data by a random time within these limits, drawn from the proxy's seed. The order of the
-     * bytes is preserved.
+     * Delays each chunk of data by a random time from {@code least} to {@code most}, drawn from the proxy's seed. The
+     * order of the bytes is preserved.
      */
     public Direction delay(Duration least, Duration most) {
         if (least.isNegative() || most.compareTo(least) < 0) {
@@ -144,7 +144,10 @@ public final class Direction {
         updateAndSignal(() -> pipes.remove(pipe));
     }
 
-    /** Draws a delay, and returns the {@link System#nanoTime} value at which data that arrives now may be forwarded. */
+    /**
+     * Chooses a random delay, and returns the {@link System#nanoTime} value at which data that arrives now may be
+     * forwarded.
+     */
     long drawDueTime() {
         long delay = withLock(() -> mostDelayNanos == leastDelayNanos
                 ? leastDelayNanos

@@ -29,7 +29,8 @@ final class FailedRuns {
     private FailedRuns() {}
 
     /**
-     * Saves the run, and returns a message with the violation, the commands that replay the run, and its last events.
+     * Saves a failed run to a file. Returns a message with the violated check, the commands that replay the run, and
+     * the run's last events.
      *
      * @param test the Surefire selector of the failed test, so that no other test replays the run; empty if unknown
      */
@@ -84,7 +85,7 @@ final class FailedRuns {
     }
 
     /**
-     * Repeats a saved run like {@link #replay}, unless it has already passed in an earlier try of the same jqwik
+     * Repeats a saved run like {@link #replay}, unless that run has already passed in an earlier try of the same jqwik
      * property.
      */
     static void replayOnce(ScenarioRun run, RunFile file) {

@@ -21,7 +21,10 @@ final class FaultGenerator {
     private final List<NodeId> nodes;
     private final Choices.Stream draw;
 
-    /** The only node whose disk is lost or restored, so that a majority keeps its records. */
+    /**
+     * The only node whose disk may be lost or reset to an older copy. Limiting this to one node ensures that a majority
+     * of the nodes keep their data.
+     */
     private final NodeId diskLossNode;
 
     FaultGenerator(Scenario scenario, Choices.Stream draw) {
@@ -36,7 +39,7 @@ final class FaultGenerator {
         return nodes.get(draw.choose(nodes.size()));
     }
 
-    /** Generates a fault of this kind that involves the node and ends by {@code endNanos}. */
+    /** Generates a fault of the given kind that involves {@code node} and ends by {@code endNanos}. */
     List<Fault> generate(FaultKind kind, NodeId node, long at, long endNanos) {
         long lasting = Math.min(endNanos - at, randomDuration());
         long downtime = draw.choose(2) == 0 ? Math.min(lasting, randomWholeMillis(MS, 60 * MS)) : lasting;
@@ -75,7 +78,8 @@ final class FaultGenerator {
     }
 
     /**
-     * Draws a duration that is shorter than the timeout, close to the timeout or the lease, or longer than a failover.
+     * Returns a random duration that is shorter than the election timeout, close to that timeout or to the lease
+     * duration, or longer than a failover.
      */
     private long randomDuration() {
         long timeout = cluster.timeoutNanos();
@@ -95,8 +99,8 @@ final class FaultGenerator {
         return switch (draw.choose(6)) {
             case 0 ->
                 List.of(new Fault.Cut(at, new LinkPattern(node, randomPeer(node), true), lasting, randomBoolean()));
-            // Replace the partition without a pause, so that a node carries its state, or the effects of its data loss,
-            // to the other side.
+            // Replace any existing partition with a new one at the same instant, so that a node joins the other group
+            // while its state is still outdated or lost.
             case 1, 2 -> healAndRepartition(node, at, at + lasting);
             default -> List.of(isolateMinority(node, at, lasting));
         };
@@ -180,8 +184,8 @@ final class FaultGenerator {
     }
 
     /**
-     * Returns a random duration within the limits, in nanoseconds. It is a whole number of milliseconds, and at least
-     * one.
+     * Returns a random duration from {@code leastNanos} to {@code mostNanos}, in nanoseconds. The duration is a whole
+     * number of milliseconds, and at least 1 ms.
      */
     private long randomWholeMillis(long leastNanos, long mostNanos) {
         return MS * draw.between(Math.max(1, leastNanos / MS), Math.max(1, mostNanos / MS));

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Injects faults at critical moments, by watching the run. Faults come in bursts called incidents: the first fault
- * usually hits the leader, and each further one waits for a step of the recovery at which bugs are likely. Uniformly
- * random times would rarely hit such a step, which lasts about a millisecond.
+ * Watches a simulation run and injects faults at critical moments. Faults come in bursts called incidents: the first
+ * fault usually hits the leader, and each further one waits for a step of the recovery at which bugs are likely.
+ * Uniformly random times would rarely hit such a step, which lasts about a millisecond.
  */
 final class FaultInjector implements Checker {
 
@@ -80,7 +80,7 @@ final class FaultInjector implements Checker {
         this.maxIncidentSpacingNanos = Math.min(incidentsUntilNanos / 2, failoverNanos * (1L << draw.choose(4)) / 2);
     }
 
-    /** Schedules the first incident; call it before the run begins. */
+    /** Schedules the first incident. Must be called before the run begins. */
     void start() {
         if (plan.kinds().isEmpty()) {
             return;
@@ -188,7 +188,8 @@ final class FaultInjector implements Checker {
     }
 
     /**
-     * Returns the time after this delay, rounded up to a whole microsecond so that counterexamples are easier to read.
+     * Returns the current time plus {@code delayNanos}, rounded up to a whole microsecond so that counterexamples are
+     * easier to read.
      */
     private long timeAfter(long delayNanos) {
         return ((simulation.now() + delayNanos) / MICRO + 1) * MICRO;

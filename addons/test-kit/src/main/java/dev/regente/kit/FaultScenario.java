@@ -60,7 +60,10 @@ public final class FaultScenario {
         return check(none -> system);
     }
 
-    /** Runs the system, or repeats the run that {@code -Dregente.replay} names. */
+    /**
+     * Runs and checks the system that {@code withOperations} creates. If {@code -Dregente.replay} names a recorded run,
+     * replays that run instead.
+     */
     Observations check(Function<Operations, SystemUnderTest> withOperations) {
         RunFile recorded = FailedRuns.loadRequestedReplay();
         if (recorded != null) {

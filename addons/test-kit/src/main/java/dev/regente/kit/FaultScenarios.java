@@ -175,7 +175,9 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, source);
     }
 
-    /** Returns the scenario of this seed. The same settings, seed and version of Regente give the same scenario. */
+    /**
+     * Generates the scenario for the given seed. The same settings, seed and version of Regente give the same scenario.
+     */
     public FaultScenario draw(long seed) {
         ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos());
         return draw.generate(draw.pickOne(sizes), draw.pickOne(algorithms), draw.pickOne(levels), settings, operations);

@@ -45,13 +45,16 @@ public final class FaultyNetwork implements AutoCloseable {
         }
     }
 
-    /** Creates a network for this number of nodes, without faults; chooses a free port for each. */
+    /** Creates a network without faults for the given number of nodes, and chooses a free port for each node. */
     public static FaultyNetwork of(int nodes, long seed) throws IOException {
         checkSize(nodes);
         return at(FreePorts.find(nodes), seed);
     }
 
-    /** Creates a network for nodes that listen on these loopback ports, node 1 on the first. See {@link FreePorts}. */
+    /**
+     * Creates a network for nodes that listen on the given loopback ports. The first port belongs to node 1. See {@link
+     * FreePorts}.
+     */
     public static FaultyNetwork at(List<Integer> ports, long seed) throws IOException {
         checkSize(ports.size());
         return new FaultyNetwork(ports, seed);
@@ -88,23 +91,23 @@ public final class FaultyNetwork implements AutoCloseable {
         return proxies[Math.max(one, other)][Math.min(one, other)];
     }
 
-    /** Cuts everything that the others send to this node. */
+    /** Blocks all traffic from the other nodes to {@code node}. */
     public void cutInbound(int node) {
         otherNodes(node).forEach(other -> link(other, node).cut());
     }
 
-    /** Cuts everything that this node sends to the others. */
+    /** Blocks all traffic from {@code node} to the other nodes. */
     public void cutOutbound(int node) {
         otherNodes(node).forEach(other -> link(node, other).cut());
     }
 
-    /** Cuts this node off in both directions. */
+    /** Blocks all traffic to and from {@code node}. */
     public void isolate(int node) {
         cutInbound(node);
         cutOutbound(node);
     }
 
-    /** Resets the connections between these two nodes. */
+    /** Resets the connections between the two given nodes. */
     public void reset(int one, int other) {
         findProxy(one, other).reset();
     }

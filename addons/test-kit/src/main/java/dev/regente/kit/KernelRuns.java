@@ -13,11 +13,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The runs of a {@link KernelTest}. They start when {@link #check} or {@link #forEach} is called. */
+/**
+ * The simulation runs of a {@link KernelTest}, one for each seed. They start when {@link #check} or {@link #forEach} is
+ * called.
+ */
 public final class KernelRuns {
     /**
-     * The share of events, in parts per million, that the determinism check handles a second time from saved state. It
-     * is high because a field that save() omits may matter in only a few states.
+     * The proportion of events, in parts per million, that the determinism check delivers a second time, to a kernel
+     * restored from saved state. The value is high because a field that {@code save()} omits may matter in only a few
+     * states.
      */
     private static final int HANDLED_TWICE_PPM = 500_000;
 
@@ -55,8 +59,8 @@ public final class KernelRuns {
     }
 
     /**
-     * Replays the run that {@code -Dregente.replay=FILE} names, if it is a run of this kernel. Returns whether the
-     * property is set.
+     * Replays the run that {@code -Dregente.replay=FILE} names, if it is a run of this kernel. Returns whether that
+     * system property is set.
      */
     private boolean replayIfRequested() {
         RunFile file = FailedRuns.loadRequestedReplay();

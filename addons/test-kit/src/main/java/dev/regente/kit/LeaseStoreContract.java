@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * The tests that every {@link LeaseStore} must pass. Extend this class, and run it against the real store. Each test
- * uses a cluster with a random name, and leaves its records behind.
+ * uses a cluster with a random name, and does not delete the records that it creates.
  *
  * <p>These tests do not cover failures of the store's own servers. You must ensure separately that an acknowledged
- * write survives them, and that a stale replica never answers a read.
+ * write survives such failures, and that a stale replica never answers a read.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 public abstract class LeaseStoreContract {

@@ -1,10 +1,10 @@
 package dev.regente.kit;
 
-/** A situation that actually occurred in a run. A planned fault that had no effect does not count. */
+/** A situation that actually occurred in a simulation run. A planned fault that had no effect does not count. */
 public enum Observation {
     /** A process crashed or was paused, a link was cut, or a disk was slow, failed or was replaced. */
     FAULT,
-    /** A link was cut in both directions for longer than the timeout. */
+    /** A link was cut in both directions for longer than the election timeout. */
     LONG_PARTITION,
     /** The leader crashed. */
     LEADER_CRASH,

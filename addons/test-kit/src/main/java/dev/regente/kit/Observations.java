@@ -4,8 +4,8 @@ import java.util.Set;
 import net.jqwik.api.statistics.Statistics;
 
 /**
- * The situations that occurred in a run. A jqwik property uses them to verify that its tries reach the situations that
- * it is meant to test. Immutable.
+ * The situations that occurred in a simulation run, such as a leader crash. A jqwik property can use this class to
+ * verify that its tries cover the situations that the property is meant to test. Immutable.
  */
 public final class Observations {
 
@@ -34,8 +34,8 @@ public final class Observations {
     }
 
     /**
-     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless at least this
-     * percentage of the tries had the observation. Call it in every try of a {@code @Property}.
+     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless {@code observation}
+     * occurred in at least {@code percent} percent of the tries. Call this method in every try of a {@code @Property}.
      */
     public Observations cover(Observation observation, double percent) {
         if (!(percent >= 0 && percent <= 100)) {

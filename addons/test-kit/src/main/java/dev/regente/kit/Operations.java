@@ -40,8 +40,8 @@ record Operations(List<TimedOperation> all) {
     }
 
     /**
-     * Schedules each operation, with a recorded random choice of its node. Choice 0 skips the operation, which lets the
-     * shrinker remove it.
+     * Schedules each operation. The node that receives an operation is chosen at random, and the simulator records that
+     * choice. Choosing 0 skips the operation, so that shrinking a failed run can remove operations.
      */
     void schedule(Simulation simulation, SystemRun election) {
         List<NodeId> nodes = simulation.nodes();

@@ -28,15 +28,17 @@ import java.util.stream.Stream;
  * id))) { cluster.startAll(); cluster.kill(3); cluster.start(3); } }</pre>
  *
  * <p>The output of node 3 goes to {@code node-3.log} in the directory, and line by line to {@link #listener}. All
- * processes are killed when the cluster is closed and when this JVM exits. If this JVM is itself killed, it cannot do
- * that, so a server written in Java should call {@link #endWithParent}.
+ * processes are killed when the cluster is closed and when this JVM exits. If this JVM is itself killed, it cannot kill
+ * those processes, so a server written in Java should call {@link #endWithParent}.
  *
  * <p>Thread-safe.
  */
 public final class ProcessCluster implements AutoCloseable {
     private static final int LAST_LINES = 5;
 
-    /** The pause between two reads of output. Fewer reads leave more processor time to the servers under test. */
+    /**
+     * The pause between two reads of a node's output. Fewer reads leave more processor time to the servers under test.
+     */
     private static final long READ_PAUSE_NANOS = 30_000_000;
 
     private static final long READ_MILLIS = 1_000;

@@ -74,7 +74,7 @@ final class ScenarioGenerator {
         }
     }
 
-    /** Returns in how many of six scenarios, on average, this kind of fault occurs. */
+    /** Returns the probability that a scenario includes the given kind of fault, in sixths: 3 means 50 %. */
     private static int frequencyInSixths(FaultKind kind) {
         return switch (kind) {
             case CRASH, PARTITION -> 5;

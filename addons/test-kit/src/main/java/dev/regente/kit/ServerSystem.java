@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The simulated system behind {@link SimulatedCluster}. Each node runs the library's election, with its checks,
- * together with the user's kernel.
+ * The simulated system behind {@link SimulatedCluster}. Each node runs the library's leader election together with the
+ * user's kernel (a deterministic state machine). The election's guarantees are checked during the run.
  */
 record ServerSystem(
         BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> server,
@@ -82,8 +82,10 @@ record ServerSystem(
             }
 
             /**
-             * Returns the election's weaker guarantees if the scenario changes the members, because a cluster that grew
-             * from a single voter depends on that voter's disk.
+             * If the scenario changes the membership, returns the properties that the election guarantees, each with
+             * the assumptions that it needs. Otherwise returns empty, meaning that all properties hold unconditionally.
+             * Membership changes need extra assumptions, because a cluster that grew from a single voter depends on
+             * that voter's disk.
              */
             @Override
             public Optional<Map<String, Set<Assumption>>> claims() {

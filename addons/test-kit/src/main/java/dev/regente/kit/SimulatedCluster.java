@@ -30,10 +30,11 @@ import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
- * A cluster of your own server in virtual time. Every node runs the library's election and your kernel, connected by
- * the same two functions that {@link dev.regente.election.Attachment} takes in production. Every run has different
- * random conditions (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends
- * with a fault-free period.
+ * A cluster of your own server in virtual time. Every node runs the library's election and your kernel (your server's
+ * logic as a deterministic state machine). The two are connected by {@link #fromElection} and {@link #toElection}, the
+ * same functions that {@link dev.regente.election.Attachment} takes in production. Every run has different random
+ * conditions (latencies, loss, clocks, disks) and faults (crashes, pauses, partitions, one-way cuts), and ends with a
+ * fault-free period.
  *
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
  */
@@ -60,7 +61,7 @@ public final class SimulatedCluster {
         this.generated = generated;
     }
 
-    /** Creates a cluster of this many voters, with ids from 1. */
+    /** Creates a cluster with the given number of voting nodes, with ids from 1. */
     public static SimulatedCluster of(int nodes) {
         return new SimulatedCluster(nodes, Optional.empty());
     }
@@ -157,7 +158,7 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Adds a checker. The factory creates a new instance for each run, which is called after every event and can
+     * Adds a checker. The factory creates a new checker for each run. The checker is called after every event and can
      * inspect all nodes.
      */
     public SimulatedCluster check(Supplier<? extends Checker> checker) {
@@ -166,7 +167,7 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Adds an invariant over the notices of this type that all servers have published so far, oldest first. It is
+     * Adds an invariant over the notices of the given type that all servers have published so far, oldest first. It is
      * checked after each such notice.
      */
     public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
@@ -218,7 +219,7 @@ public final class SimulatedCluster {
         runSeeds(LongStream.rangeClosed(1, count), seed -> "run " + seed + " of " + count);
     }
 
-    /** Runs the cluster once, under the conditions and faults that {@link #runs} draws from this seed. */
+    /** Runs the cluster once, under the conditions and faults that {@link #runs} generates for the given seed. */
     public void run(long seed) {
         requireNotGenerated("run(seed)", "run()");
         runSeeds(LongStream.of(seed), each -> "seed " + each);

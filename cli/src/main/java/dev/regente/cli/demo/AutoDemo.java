@@ -70,7 +70,7 @@ final class AutoDemo {
                         String.format(Locale.ROOT, "%6.1f s  %s", (System.nanoTime() - start) / 1e9, line)));
         sellWhileScriptRuns(script, manager.stores(), problems);
 
-        // If the script was aborted, a node may still be down. Restart it, because every node is checked.
+        // If the KillScript was aborted, a node may still be down. Restart it, because every node is checked.
         for (int id : nodes.ids()) {
             if (!nodes.isRunning(id)) {
                 nodes.start(id);

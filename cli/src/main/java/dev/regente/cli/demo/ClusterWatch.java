@@ -14,15 +14,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Tracks which node is the coordinator by polling all running nodes, and keeps their latest answers. It polls only
- * while a caller waits in {@link #await}. Not thread-safe.
+ * Tracks which node of the demo's sales cluster is the coordinator (the leader) by polling all running nodes, and keeps
+ * their latest answers. It polls only while a caller waits in {@link #await}. Not thread-safe.
  */
 final class ClusterWatch {
     private static final Duration REQUEST_TIMEOUT = Duration.ofMillis(500);
 
     /**
-     * The polling interval. A poll costs a node as much as a sale, so polling more often would distort the
-     * measurements.
+     * The polling interval. Answering a poll costs a node as much as recording a sale, so polling more often would
+     * distort the demo's latency measurements.
      */
     private static final long PERIOD_MILLIS = 100;
 
@@ -72,12 +72,17 @@ final class ClusterWatch {
         }
     }
 
-    /** Returns the last views of the nodes that answer. */
+    /**
+     * Returns the state that each node reported in the last poll, by node id. Nodes that did not answer are omitted.
+     */
     Map<Integer, View> views() {
         return Map.copyOf(views);
     }
 
-    /** Returns the node that reports that it coordinates and serves; if there are two, the one with the later term. */
+    /**
+     * Returns the node that reports being the coordinator and serving requests. If several nodes do, returns the one
+     * with the highest term.
+     */
     OptionalInt findCoordinator() {
         return views.entrySet().stream()
                 .filter(view -> view.getValue().leader() == view.getKey()

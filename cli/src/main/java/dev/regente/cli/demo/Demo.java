@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /**
- * Starts the servers and runs a demonstration. It stops all processes afterwards, and deletes their files unless the
- * demonstration failed.
+ * Starts a cluster of sales servers on this machine and runs a failover demonstration. This class stops all processes
+ * afterwards, and deletes their files unless the demonstration failed.
  */
 public final class Demo {
     private static final int PASSED = 0;
@@ -36,7 +36,8 @@ public final class Demo {
 
     /** Creates a demonstration without starting any server.
      *
-     * @param firstPort the HTTP port of node 1, after which the others follow; empty for any free ports
+     * @param firstPort the HTTP port of node 1 (the other nodes use the following ports), or empty to use any free
+     *     ports
      * @param serverOptions the options of each {@code regente server}
      */
     public Demo(
@@ -84,7 +85,8 @@ public final class Demo {
     /**
      * Starts the servers, runs the demonstration and stops the servers. Returns the exit status.
      *
-     * @param withControlServer whether to start a {@link DemoServer} for the cluster page
+     * @param withControlServer whether to start a {@link DemoServer}, which lets the nodes' web pages kill and start
+     *     nodes
      */
     private int runWithServers(boolean withControlServer, Demonstration demonstration)
             throws IOException, InterruptedException {
@@ -133,7 +135,9 @@ public final class Demo {
         return status;
     }
 
-    /** Starts the {@link DemoServer}, and gives the nodes its address for their pages. */
+    /**
+     * Starts the {@link DemoServer}, and configures the nodes with its address, so that their web pages can call it.
+     */
     private DemoServer startServer(ServerNodes nodes, Path directory) throws IOException {
         IntFunction<Path> trace = id -> directory.resolve("trace-" + id + ".jsonl");
         DemoServer server = new DemoServer(

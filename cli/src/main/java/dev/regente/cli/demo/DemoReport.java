@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The result of a demonstration: its events, and whether all checks passed. The components are the fields of the JSON
- * report. Times are in milliseconds, and null if unknown. A gap is a period in which no client received an
- * acknowledgement.
+ * The result of the automatic failover demonstration: the kills and leader changes, and whether all checks passed. The
+ * components are the fields of the JSON report. Times are in milliseconds, and null if unknown. A gap is a period in
+ * which no client received an acknowledgement of a sale.
  *
  * @param held whether all checks passed
- * @param calmGapMillis the baseline for comparison: the longest gap in each two-second period without failures, as the
- *     median over all such periods
+ * @param calmGapMillis the typical gap in normal operation: the median of the longest gaps of all two-second periods
+ *     without failures
  * @param coordinators all coordinators that were observed, in order
  * @param failures all reasons why the demonstration failed
  */

@@ -19,13 +19,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves the demo controls of the cluster page, which the nodes cannot provide themselves: it reports lost sales,
- * replays elections, and kills and starts nodes.
+ * The HTTP server behind the demo controls on the nodes' cluster status page. It does what the nodes cannot do
+ * themselves: it reports lost sales, replays elections, and kills and starts nodes.
  *
- * <pre> GET  sales             the sale counts of the {@link SteadyClient} POST sales?sells=true  starts or stops its
- * sales POST kill?node=3       kills a node with SIGKILL, which no process can do to itself POST start?node=3
- * starts a killed node, even if no other node is running GET  election?token=7  an election as a page of the viewer GET
- * messages?token=7  the messages of that election </pre>
+ * <pre> GET  sales             the sale counts of the {@link SteadyClient} POST sales?sells=true  starts or stops that
+ * client's sales POST kill?node=3       kills a node with SIGKILL, which no process can do to itself POST start?node=3
+ * starts a killed node, even if no other node is running GET  election?token=7  the election that issued fencing token
+ * 7, as an HTML page GET messages?token=7  the messages of that election </pre>
  *
  * <p>It listens on loopback only. Its base path contains a random secret, which the nodes pass on to their own pages.
  */
@@ -123,7 +123,8 @@ final class DemoServer implements AutoCloseable {
     }
 
     /**
-     * Sends the election whose token is given in the query, either as a viewer page or as a JSON list of its messages.
+     * Sends the election whose token is given in the query, either as an HTML page of the trace viewer or as a JSON
+     * list of its messages.
      */
     private void sendElection(HttpExchange exchange, String query, boolean asPage) throws IOException {
         if (!query.matches("token=[0-9]{1,18}")) {

@@ -17,13 +17,16 @@ import java.util.Set;
 record ElectionReplay(NodeTraces traces) {
     private static final long BEFORE_MILLIS = 2_000;
 
-    /** The time shown after an election. The viewer shows a node as dead if it wrote nothing for two seconds. */
+    /**
+     * How much of the traces is shown after an election. The trace viewer shows a node as dead if it wrote nothing for
+     * two seconds.
+     */
     private static final long AFTER_MILLIS = 2_500;
 
-    /** The maximum duration of an election to show. A longer one is cut off at the start. */
+    /** The maximum duration of an election to show. The beginning of a longer election is omitted. */
     private static final long CAMPAIGN_MILLIS = 1_000;
 
-    /** How long after an election all nodes can be expected to have written it to their traces. */
+    /** How long to wait after an election, so that all nodes have written its events to their traces. */
     private static final long WRITTEN_MILLIS = 150;
 
     /** The types of the messages that nodes send periodically, which are not shown. */
@@ -38,8 +41,8 @@ record ElectionReplay(NodeTraces traces) {
     record Message(int from, int to, String type, double sent, double arrived) {}
 
     /**
-     * Renders the election that issued this token as an HTML page. Returns an empty result if that election is no
-     * longer in the traces.
+     * Renders the election that issued the given fencing token as an HTML page. Returns an empty result if that
+     * election is no longer in the traces.
      */
     Optional<String> renderPage(long token) throws IOException, InterruptedException {
         Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), BEFORE_MILLIS, AFTER_MILLIS);
@@ -55,8 +58,8 @@ record ElectionReplay(NodeTraces traces) {
     }
 
     /**
-     * Returns the messages that elected the holder of this token, in the order of arrival and without heartbeats. The
-     * list starts at the moment when the first node lost its leader.
+     * Returns the messages that elected the holder of the given fencing token, in the order of arrival and without
+     * heartbeats. The list starts at the moment when the first node lost its leader.
      */
     List<Message> listMessages(long token) throws IOException, InterruptedException {
         Optional<TraceFile> trace = traces.mergeAround(formatElectedNotice(token), CAMPAIGN_MILLIS, WRITTEN_MILLIS);

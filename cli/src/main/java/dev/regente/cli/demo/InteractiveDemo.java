@@ -51,7 +51,8 @@ final class InteractiveDemo {
         }
         SampleUsers.logInManager(nodes, watch);
         terminal.show(describeCoordinator(watch));
-        // Link to the node with the lowest id: it is the least likely to lead, and so to be killed.
+        // Link to the node with the lowest id: it is the least likely to become the leader, and therefore the least
+        // likely to be killed.
         terminal.show(formatMessage("pages", nodes.address(nodes.ids().get(0))));
         boolean stay = true;
         while (stay && !terminal.wasInterrupted()) {

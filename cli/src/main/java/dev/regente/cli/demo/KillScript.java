@@ -22,7 +22,7 @@ final class KillScript {
      *
      * @param normalOperation the time of normal operation before each round
      * @param downtime the time from a failover to the restart of the killed node
-     * @param round the maximum duration of a round; no round starts with less time left
+     * @param round the maximum duration of a round; no new round starts if less than this time remains of the demo
      * @param catchUpTimeout how long the nodes' data may differ after the last sale before the demo fails
      */
     record Pace(Duration normalOperation, Duration downtime, Duration round, Duration catchUpTimeout) {
@@ -61,7 +61,8 @@ final class KillScript {
     }
 
     /**
-     * Runs rounds until the given time is used up, but at least two. When it returns, the principal is the coordinator.
+     * Runs rounds until the given time is used up, but at least two rounds. When this method returns, the principal is
+     * the coordinator.
      */
     void run(Duration time) throws StateNotReached, IOException, InterruptedException {
         long end = System.nanoTime() + time.toNanos();

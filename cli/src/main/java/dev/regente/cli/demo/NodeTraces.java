@@ -18,8 +18,8 @@ import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /**
- * Reads the traces of all nodes of a demonstration. The nodes run on one machine, so their clocks agree. Only the
- * requested part is parsed as JSON, however long the traces are.
+ * Reads the traces of all nodes of a demonstration. The nodes run on one machine, so their clocks agree. Traces can be
+ * long, so only the lines of the requested period are parsed as JSON.
  *
  * @param traces the trace files, which the nodes were given with {@code --trace}
  */
@@ -29,8 +29,8 @@ record NodeTraces(List<Path> traces) {
     private static final int MAX_EVENTS = 20_000;
 
     /**
-     * Returns the merged traces of the period around the first event that contains the text. Blocks until that period
-     * has ended. Returns empty if no trace contains the event.
+     * Returns the merged traces of the period around the first event that contains {@code text}. Blocks until that
+     * period has ended. Returns empty if no trace contains the event.
      */
     Optional<TraceFile> mergeAround(String text, long beforeMillis, long afterMillis)
             throws IOException, InterruptedException {
@@ -52,7 +52,7 @@ record NodeTraces(List<Path> traces) {
     }
 
     /**
-     * Returns the wall-clock time in milliseconds of the first line that contains this text, or a negative value if
+     * Returns the wall-clock time in milliseconds of the first line that contains {@code text}, or a negative value if
      * there is none.
      */
     private long findFirstTime(String text) throws IOException {
@@ -100,7 +100,10 @@ record NodeTraces(List<Path> traces) {
         return from < name.length() || from == to ? 0 : Long.parseLong(line, from, to, 10);
     }
 
-    /** A part of a node's trace. The state that a process had before this part is added to its first event. */
+    /**
+     * Collects the events of a node's trace that fall into a period. Most events hold only state changes, so the node's
+     * full state is reconstructed from earlier lines and attached to the first collected event.
+     */
     private static final class TraceSection implements ObjLongConsumer<String> {
         final List<TraceFile> processes = new ArrayList<>();
         private final long fromMillis;

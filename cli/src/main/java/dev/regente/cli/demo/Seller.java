@@ -26,15 +26,16 @@ record Seller(
     private static final Duration RETRY_TIME = Duration.ofSeconds(60);
 
     /**
-     * The times at which a seller records sales. After a failover, each seller returns to its own offset. Otherwise all
-     * would sell at the same moment, and the pauses between these bursts would look like outages.
+     * The times at which a seller records sales. After a failover, each seller resumes its original schedule. Otherwise
+     * all sellers would sell at the same moment, and the pauses between these bursts would look like outages.
      *
      * @param offset the delay before the first sale
      * @param pace the interval between the starts of two sales
      */
     record Schedule(Duration offset, Duration pace) {
         /**
-         * Returns the time of the next sale after one that was due at {@code dueNanos}; skips those that were missed.
+         * Returns the time of the next sale after the sale that was due at {@code dueNanos}. Scheduled times that have
+         * already passed are skipped.
          */
         long nextDueTime(long dueNanos, long nowNanos) {
             long missed = Math.max(0, (nowNanos - dueNanos) / pace.toNanos());
@@ -66,7 +67,7 @@ record Seller(
             try {
                 Receipt receipt = client.sell(sale);
                 long answered = System.nanoTime();
-                // The client lists the node that answered last in first place.
+                // The first entry of the client's node list is the node that answered most recently.
                 String node = client.nodes().get(0).toString();
                 ledger.addAcknowledged(
                         new SaleLedger.Acknowledged(sale.id(), cpf, cents, sent, answered, receipt.repeated(), node));

@@ -19,15 +19,15 @@ import java.util.regex.Pattern;
 
 /** Runs the nodes of a demonstration as real server processes on this machine, with the sample data. */
 final class ServerNodes implements Nodes {
-    /** The line that a server prints when a user of the cluster page wants to restart a killed node. */
+    /** The line that a server prints when a user of its web interface asks to restart a killed node. */
     private static final Pattern RESTART = Pattern.compile("demo restart ([1-9])");
 
     private final SalesCluster servers;
     private final ProcessCluster processes;
 
     /**
-     * Prepares the nodes without starting them. Data and logs go to the directory; see {@link #choosePorts} for the
-     * ports.
+     * Prepares the nodes without starting them. Data and logs are written to {@code directory}, and {@code ports} is a
+     * result of {@link #choosePorts}.
      */
     ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
         servers = new SalesCluster(directory, ports.size() / 2, ports).arguments(id -> options);

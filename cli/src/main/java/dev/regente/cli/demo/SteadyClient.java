@@ -18,9 +18,9 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A client that sells twenty times a second while it is enabled, and regularly checks that the coordinator still has
- * all acknowledged sales. One thread does both in turn, so no sale is in progress during a check. It uses its own
- * account, so no other client changes the count.
+ * A client of the demo's sales cluster that records twenty sales a second while it is enabled, and regularly checks
+ * that the coordinator still has all acknowledged sales. One thread does both in turn, so no sale is in progress during
+ * a check. The client uses its own seller account, so no other client changes the number of that seller's sales.
  */
 final class SteadyClient implements AutoCloseable {
     static final String CPF = "67890123456";
@@ -30,7 +30,7 @@ final class SteadyClient implements AutoCloseable {
     private static final int PAGE_SIZE = 500;
 
     /**
-     * The statistics that the cluster page shows for this client.
+     * The statistics that the cluster's status page shows for this client.
      *
      * @param acknowledged the number of acknowledged sales
      * @param count the result of the last check; null before the first one
@@ -85,7 +85,7 @@ final class SteadyClient implements AutoCloseable {
 
     /**
      * Blocks until selling is enabled for the first time, and returns whether it is enabled now. After the first sale
-     * it no longer blocks, so that the checks continue.
+     * this method no longer blocks, so that the checks continue.
      */
     private synchronized boolean awaitWork() throws InterruptedException {
         while (!selling && acknowledged == 0) {
@@ -156,7 +156,7 @@ final class SteadyClient implements AutoCloseable {
         long millis = (System.nanoTime() - sentNanos) / 1_000_000;
         acknowledgedCents += parseCents(pending.amount());
         pending = null;
-        // The client lists the node that answered last in first place.
+        // The first entry of the client's node list is the node that answered most recently.
         String by = seller.nodes().get(0).toString();
         boolean changed = !by.equals(answeredBy);
         synchronized (this) {

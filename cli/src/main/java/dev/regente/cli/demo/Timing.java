@@ -45,15 +45,15 @@ record Timing(List<Answer> answers) {
         return longest;
     }
 
-    /** Returns the time between an acknowledgement and the previous one. */
+    /** Returns the time between the acknowledgement at index {@code i} and the previous one. */
     private long timeSincePrevious(int i) {
         return answers.get(i).atNanos() - answers.get(i - 1).atNanos();
     }
 
     /**
      * Returns the time from one coordinator's last acknowledgement to the next coordinator's first, for a change of
-     * coordinator within a second of the given time. Unlike {@link #findOutageAfter}, it excludes unrelated pauses.
-     * Returns the longest such time if there are several changes, and a negative value if there is none.
+     * coordinator within a second of the given time. Unlike {@link #findOutageAfter}, this method excludes unrelated
+     * pauses. Returns the longest such time if there are several changes, and a negative value if there is none.
      */
     long findCoordinatorChangeNear(long nearNanos) {
         long longest = -1;

@@ -101,7 +101,7 @@ record Accounts(Sql db, Clock clock) {
         return queryEntries("cents > 0 ORDER BY number DESC LIMIT " + MAX_ENTRIES, number);
     }
 
-    /** Returns the owner's last operation, if any; received transfers do not count. */
+    /** Returns the account owner's last operation, if any; received transfers do not count. */
     Optional<Entry> findLastOperation(String number) {
         return queryEntries("cents > 0 AND kind <> 'RECEBIMENTO' ORDER BY number DESC LIMIT 1", number).stream()
                 .findFirst();

@@ -109,7 +109,10 @@ public final class AtmClientCommand extends ClientCommand {
         }
     }
 
-    /** Sends an operation with a new id. The id ensures that it is executed only once, even if the client retries. */
+    /**
+     * Sends an operation and shows its result. The operation's unique id ensures that the server executes it only once,
+     * even if the client retries.
+     */
     private void sendAndShowResult(Line operation, String amount) throws IOException {
         handleReply(client.call(operation), reply -> {
             dialog.showMessage("done." + operation.verb(), Money.formatForDisplay(amount));

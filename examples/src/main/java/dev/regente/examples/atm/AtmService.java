@@ -15,7 +15,7 @@ import java.util.function.Function;
 
 /**
  * The server side of the cash machine. It keeps the balances and enforces all rules. Every change goes through
- * {@link ClusterNode#write}, so only the elected node can make one.
+ * {@link ClusterNode#write}, so only the elected node can change data.
  */
 final class AtmService implements Service {
     private static final String SAMPLE_PASSWORD = "123456";
@@ -118,7 +118,7 @@ final class AtmService implements Service {
                     && known.get().name().equals(name)
                     && passwords.verify(number, password, known.map(Accounts.Account::passwordHash));
             if (!repeated) {
-                // Skipped for a repeated request, which a client sends when the first reply was lost.
+                // Create the account only once: a client repeats the request if the first reply was lost.
                 String hash = passwords.hash(password);
                 write(accounts -> {
                     accounts.openAccount(new Accounts.Account(number, name, hash, 0));
@@ -176,7 +176,7 @@ final class AtmService implements Service {
             boolean repeated =
                     read(accounts -> accounts.findEarlierResult(order)).isPresent();
             if (!repeated) {
-                // Skipped for a repeated request, because its old password is no longer valid.
+                // Check and change the password only once: in a repeated request, the old password is no longer valid.
                 Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
                 boolean correct =
                         passwords.verify(number, request.rawText(1), known.map(Accounts.Account::passwordHash));

@@ -16,9 +16,10 @@ import java.util.stream.IntStream;
  * Implements the clinic's booking rules within one transaction, which a {@link Refusal} rolls back.
  *
  * <p>Each specialist has a fixed number of places (appointment times) per day. A patient may have one future booking
- * per specialist, or one entry in the waiting list of a full day. A booking that a stranger made with the same CPF
- * (Brazilian taxpayer number) does not count against a patient who has a password. {@link BookingAccess} decides what
- * the user may see and change.
+ * per specialist, or one entry in the waiting list of a full day. Patients are identified by their CPF (Brazilian
+ * taxpayer number), which is not secret. If someone else has booked with a patient's CPF, that booking does not count
+ * towards the limit of a patient who logs in with a password. {@link BookingAccess} decides what the user may see and
+ * change.
  */
 final class Agenda {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -67,7 +68,7 @@ final class Agenda {
         return (int) findFreePlaces(specialty, day).count();
     }
 
-    /** Returns the numbers of the free places of a day, without those whose time has passed. */
+    /** Returns the numbers of the free places of a day, excluding places whose time has passed. */
     private IntStream findFreePlaces(String specialty, LocalDate day) {
         if (data.isClosed(day)) {
             return IntStream.empty();

@@ -19,7 +19,7 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
     private static final LocalTime FIRST = LocalTime.of(8, 0);
     private static final int MINUTES = 30;
 
-    /** Returns the name in capitals; throws a {@link Refusal} if it is invalid. */
+    /** Returns a patient's name in upper case; throws a {@link Refusal} if it is invalid. */
     static String validateName(String typed) {
         Refusal.unless(typed.matches("\\p{L}[\\P{C}\\u200c\\u200d]{1,99}"), "400", "name.invalid");
         return typed.toUpperCase(Locale.ROOT);
@@ -56,8 +56,8 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
     }
 
     /**
-     * Returns the fields that represent this booking in a reply. For a waiting list entry, its position replaces the
-     * time.
+     * Returns the fields that represent this booking in a reply. For a waiting list entry, the last field is the
+     * position in the list instead of the appointment time.
      */
     List<String> toElements() {
         String verb = isWaiting() ? "ESPERA" : "AGEND";

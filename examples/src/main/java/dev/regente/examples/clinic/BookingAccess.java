@@ -5,17 +5,18 @@ import java.time.LocalDate;
 import java.util.Optional;
 
 /**
- * Decides who may see and change a booking, inside one transaction.
+ * Decides who may see and change a booking at the clinic. An instance is used within one database transaction.
  *
  * <p>A CPF (Brazilian taxpayer number) is not secret, so it is enough to make a booking but not to access one. Access
  * is granted to:
  *
  * <ul>
- *   <li>anyone with the booking's code, which is given to the client that made the booking;
+ *   <li>anyone with the booking's access code, which is given to the client that made the booking;
  *   <li>anyone with the CPF's password, if the booking was made with that password or one connection has presented both
  *       the code and the password. A stranger who sets the first password therefore sees none of the patient's
  *       bookings;
- *   <li>anyone with the CPF's password, for all bookings, if the reception set it after checking the patient's ID;
+ *   <li>anyone with the CPF's password, for all bookings, if the clinic's staff set that password after checking the
+ *       patient's ID;
  *   <li>the staff.
  * </ul>
  *
@@ -66,8 +67,9 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /**
-     * Returns whether a logged-in patient may book this day despite an inaccessible booking, which a stranger may have
-     * made. That booking must be on another day, because a CPF can have only one booking per specialist and day.
+     * Returns whether a logged-in patient may book {@code day} even though the same CPF has the booking {@code other},
+     * which the patient cannot access and a stranger may have made. That booking must be on another day, because a CPF
+     * can have only one booking per specialist and day.
      */
     boolean mayIgnore(Booking other, LocalDate day) {
         return hasPassword(other.cpf()) && !other.day().equals(day);
@@ -87,7 +89,10 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
         Refusal.unless(credentials.staff(), "401", "staff-only");
     }
 
-    /** Marks a new booking as unlinked from the CPF's password, if it was made without that password. */
+    /**
+     * If a new booking was made without the CPF's password, marks the booking as unlinked, which means that the
+     * password alone gives no access to it.
+     */
     void markUnlinkedIfNoPassword(Booking made) {
         if (!hasPassword(made.cpf())) {
             data.markUnlinked(made);
@@ -105,8 +110,8 @@ record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials)
     }
 
     /**
-     * Sets a patient's password, and links it to the bookings whose codes this connection has presented. If the staff
-     * sets it, it is linked to all bookings of the CPF, and their old codes are revoked.
+     * Sets a patient's password, and links it to the bookings whose codes this connection has presented. A password
+     * that the staff sets is linked to all bookings of the CPF, and the old codes of those bookings are revoked.
      *
      * @param before the hash of the old password that the user entered, or empty if the CPF had no password
      */

@@ -93,14 +93,14 @@ public final class ClinicClientCommand extends ClientCommand {
         }
     }
 
-    /** Shows the code that gives access to this booking without a password. */
+    /** Shows the access code in {@code reply}, with which the patient can manage a booking without a password. */
     private void showCode(Line reply) {
         dialog.showResult(reply, "code", reply.text(1, ""));
     }
 
     /**
-     * Asks the patient to create a password or to enter the existing one, so that the password also gives access to
-     * this booking.
+     * Asks the patient to create a password or to enter the existing one, so that the password also gives access to the
+     * given booking.
      */
     private void offerPassword(String cpf, Line booking) throws IOException {
         boolean done = staff;
@@ -249,7 +249,7 @@ public final class ClinicClientCommand extends ClientCommand {
         return all;
     }
 
-    /** Shows the message for the reply code, the bookings, and the age of the data if the reply has it. */
+    /** Shows the message for the reply code, the bookings, and any note in the reply on how stale the data may be. */
     private void showReply(Line reply) {
         dialog.showRefusal(reply);
         List<Line> all = parseBookings(reply);

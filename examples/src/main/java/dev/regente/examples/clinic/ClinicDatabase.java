@@ -20,8 +20,8 @@ record ClinicDatabase(Sql db) {
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_NOTICES = 20;
     /**
-     * The booking id of old history entries whose booking is unknown. Such entries are never shown as notices, because
-     * the CPF's password may have been set by someone other than the patient.
+     * The placeholder booking id of audit log entries that older versions wrote without a booking id. Such entries are
+     * never shown as notices, because the CPF's password may have been set by someone other than the patient.
      */
     private static final String UNKNOWN = "?";
 
@@ -38,9 +38,10 @@ record ClinicDatabase(Sql db) {
                 "history (number BIGINT PRIMARY KEY, at VARCHAR(20) NOT NULL, cpf VARCHAR(11) NOT NULL,"
                         + " what VARCHAR(300) NOT NULL, notice INTEGER NOT NULL)",
                 "codes (cpf VARCHAR(11), id VARCHAR(64), code VARCHAR(8) NOT NULL, PRIMARY KEY (cpf, id))",
-                // The table "apart" lists the bookings that were made without the password of their CPF.
+                // The table "apart" lists the unlinked bookings: those that were made without the patient's password,
+                // and that this password does not give access to.
                 "apart (cpf VARCHAR(11), id VARCHAR(64), PRIMARY KEY (cpf, id))",
-                // The table "checked" lists the patients whose password was set by the reception.
+                // The table "checked" lists the patients whose password was set by the clinic's staff.
                 "checked (cpf VARCHAR(11) PRIMARY KEY)",
                 // The table "causes" records who caused each history entry, and which booking it concerns.
                 "causes (number BIGINT PRIMARY KEY, actor VARCHAR(40) NOT NULL, id VARCHAR(64) NOT NULL)",
@@ -55,7 +56,7 @@ record ClinicDatabase(Sql db) {
                 + UNKNOWN + "' END FROM history WHERE number NOT IN (SELECT number FROM causes)");
     }
 
-    /** Returns whether a coordinator has created the tables, including the newest one. */
+    /** Returns whether all tables exist, by looking for the table that {@link #createTables} creates last. */
     boolean hasTables() {
         return db.hasTable("closed_days");
     }
@@ -97,7 +98,7 @@ record ClinicDatabase(Sql db) {
         getOrCreateCode(booking);
     }
 
-    /** Returns the code of a booking, and creates one if it has none. */
+    /** Returns the access code of a booking, and creates one if the booking has none. */
     String getOrCreateCode(Booking booking) {
         return findCode(booking.cpf(), booking.id()).orElseGet(() -> {
             String code = RANDOM.ints(CODE_LENGTH, 0, CODE_LETTERS.length())
@@ -112,12 +113,12 @@ record ClinicDatabase(Sql db) {
         return db.queryText("SELECT code FROM codes WHERE cpf = ? AND id = ?", cpf, id);
     }
 
-    /** Returns all codes of a patient, including those of past and cancelled bookings. */
+    /** Returns all access codes of a patient, including those of past and cancelled bookings. */
     List<String> findCodes(String cpf) {
         return db.queryAll(row -> row.getString(1), "SELECT code FROM codes WHERE cpf = ?", cpf);
     }
 
-    /** Links a booking to the password of its CPF, and revokes its code. */
+    /** Makes a booking accessible with the patient's password, and revokes the booking's access code. */
     void transferToPatient(Booking booking) {
         db.update("DELETE FROM codes WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
         db.update("DELETE FROM apart WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
@@ -132,7 +133,7 @@ record ClinicDatabase(Sql db) {
         db.update("INSERT INTO apart VALUES (?, ?)", booking.cpf(), booking.id());
     }
 
-    /** Links the booking with this code to the patient's password. */
+    /** Makes the booking with the given access code accessible with the patient's password. */
     void linkToPassword(String cpf, String code) {
         String sql = "DELETE FROM apart WHERE cpf = ? AND id IN (SELECT id FROM codes WHERE cpf = ? AND code = ?)";
         db.update(sql, cpf, cpf, code);
@@ -143,7 +144,7 @@ record ClinicDatabase(Sql db) {
     }
 
     /**
-     * Records that the reception has checked the patient's ID. Links all bookings of the CPF to the password, and
+     * Records that the staff has checked the patient's ID. Links all bookings of the CPF to the password, and
      * revokes their codes.
      */
     void markVerified(String cpf) {
@@ -169,7 +170,7 @@ record ClinicDatabase(Sql db) {
         db.update(sql, booking.specialty(), booking.day().toString(), booking.cpf());
     }
 
-    /** Returns the booking that a request with this id cancelled. */
+    /** Returns the booking that the request with the given id cancelled. */
     Optional<Booking> findCancelled(String cpf, String id) {
         String sql = "SELECT cpf, name, specialty, day, place, id FROM cancelled WHERE cpf = ? AND id = ?";
         return db.queryFirst(ClinicDatabase::toBooking, sql, cpf, id);
@@ -216,7 +217,7 @@ record ClinicDatabase(Sql db) {
                 "h.cpf = ? AND notice = 1 AND id <> ? ORDER BY h.number DESC LIMIT " + MAX_NOTICES, cpf, UNKNOWN);
     }
 
-    /** Returns the latest entries, the newest first. */
+    /** Returns the latest entries of the audit log, the newest first. */
     List<Entry> queryHistory() {
         return queryHistory("1 = 1 ORDER BY h.number DESC LIMIT " + MAX_AUDIT_ENTRIES);
     }

@@ -8,8 +8,8 @@ import dev.regente.examples.kit.demo.LocalCluster;
 import java.io.IOException;
 
 /**
- * Demonstrates degraded mode on real processes: two of three nodes are killed, and the last one can still look up
- * bookings.
+ * Demonstrates degraded mode on real processes: two of three nodes are killed, and the remaining node can still look up
+ * the clinic's bookings, but cannot change them.
  */
 final class ClinicDemo {
     private static final String CPF = "12312312312";

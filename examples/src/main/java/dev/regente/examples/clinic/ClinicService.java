@@ -37,7 +37,7 @@ final class ClinicService implements Service {
     private final Passwords passwords;
     private final Optional<String> staffHash;
 
-    /** Creates the service of a node. Without a staff password there is no user {@code equipe}. */
+    /** Creates the service of a node. If {@code staffPassword} is empty, nobody can log in as staff. */
     ClinicService(ClusterNode cluster, Rules rules, Passwords passwords, Optional<String> staffPassword) {
         this.cluster = cluster;
         this.rules = rules;
@@ -136,8 +136,8 @@ final class ClinicService implements Service {
         }
 
         /**
-         * Parses {@code [verb, cpf, name, specialty, date, weekday, id?]}; the weekday is optional if the patient may
-         * wait.
+         * Parses {@code [verb, cpf, name, specialty, date, weekday, id?]}; the weekday is optional if {@code mayWait}
+         * is true, that is, in a request to join the waiting list.
          */
         private Booking parseBooking(Line request, boolean mayWait) {
             String name = Booking.validateName(request.text(2));
@@ -209,8 +209,8 @@ final class ClinicService implements Service {
         }
 
         /**
-         * Sets a new password, or verifies the patient's existing one. In both cases the bookings of this connection
-         * are linked to it.
+         * Sets a new password, or verifies the patient's existing one. In both cases, that password then gives access
+         * to the bookings whose access codes this connection has presented.
          */
         private Line setPassword(String cpf, String password) {
             Optional<String> known = read(agenda -> agenda.data.findPasswordHash(cpf));

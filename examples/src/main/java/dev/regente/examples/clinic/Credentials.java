@@ -4,7 +4,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The passwords and booking codes that a connection has presented. {@link BookingAccess} decides what they allow.
+ * The passwords and booking access codes that a client of the clinic has presented on its connection. {@link
+ * BookingAccess} decides what they allow.
  *
  * @param staff whether the user knows the password of the staff
  * @param cpf the CPF (Brazilian taxpayer number) of the patient whose password the user knows, or an empty string

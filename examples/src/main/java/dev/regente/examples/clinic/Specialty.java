@@ -57,7 +57,10 @@ record Specialty(String name, DayOfWeek day) {
         return PlainText.normalize(name).equals(PlainText.normalize(typed));
     }
 
-    /** Returns the day of the week that {@code segunda}, {@code Terça-feira} or {@code monday} names, if any. */
+    /**
+     * Parses a weekday in Portuguese or English, such as {@code segunda}, {@code Terça-feira} or {@code monday}.
+     * Returns empty if {@code typed} is not a weekday.
+     */
     static Optional<DayOfWeek> parseWeekday(String typed) {
         String folded = PlainText.normalize(typed);
         return Stream.of(DayOfWeek.values())

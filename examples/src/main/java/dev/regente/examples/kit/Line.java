@@ -14,11 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * An immutable request or reply of the protocol: a JSON array that begins with a command or a reply code, such as
- * {@code ["SAQUE","a1","50,00"]}.
+ * An immutable request or reply in the example servers' line-based protocol: a JSON array that begins with a command or
+ * a reply code, such as {@code ["SAQUE","a1","50,00"]}.
  *
- * <p>Some clients send Python tuples; {@code ('SAQUE','a1','50,00')} is parsed as the same request. It is parsed as
- * data and never run as code.
+ * <p>Some clients send Python tuples; {@code ('SAQUE','a1','50,00')} is parsed as the same request. A tuple is parsed
+ * as data and never run as code.
  *
  * <p>Elements are texts and arrays; numbers are converted to text. If an element is missing or of the wrong type, its
  * getter throws a {@link Refusal}, which the server sends as its reply.
@@ -77,7 +77,7 @@ public final class Line {
             }
             Refusal.unless(read.isObject() && read.size() == 1, "400", "line.no-array");
             String name = read.fieldNames().next();
-            // Some mail clients begin with a JSON object that has a single field.
+            // The first request of some mail clients is a JSON object with a single field; treat it as [name, value].
             return new Line(of(name, read.get(name)).elements, read);
         } catch (CharacterCodingException e) {
             throw new Refusal("400", "line.not-utf8");

@@ -16,7 +16,7 @@ public final class Refusal extends RuntimeException {
     /**
      * Creates a refusal.
      *
-     * @param code the code of the reply, such as 404
+     * @param code the error code of the reply, such as 404
      * @param message the key of a message in {@link Messages}, followed by its values; empty if the reply consists of
      *     the code alone
      */

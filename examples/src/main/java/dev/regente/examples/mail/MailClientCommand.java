@@ -210,8 +210,8 @@ public final class MailClientCommand extends ClientCommand {
     }
 
     /**
-     * Lists the received mails that are stored on the server and contain these words, and shows those that the user
-     * chooses.
+     * Lists the received mails that are stored on the server and contain {@code words}, and shows each mail that the
+     * user selects.
      */
     private void listMails(String words) throws IOException {
         while (true) {

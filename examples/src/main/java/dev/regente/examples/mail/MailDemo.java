@@ -6,7 +6,10 @@ import dev.regente.examples.kit.demo.Lesson;
 import java.io.IOException;
 import java.util.List;
 
-/** Demonstrates redelivery on real processes: the next coordinator delivers a mail again until it is confirmed. */
+/**
+ * Demonstrates redelivery on real processes: after a failover, the new coordinator (the active node) delivers each mail
+ * again until the recipient confirms it.
+ */
 final class MailDemo {
     private static final String PASSWORD = "secret1";
 

@@ -19,7 +19,8 @@ import java.util.function.Function;
 
 /**
  * The mail server. It takes the sender of a mail and the owner of a mailbox from the login of the connection, and sets
- * the date itself. Mails are delivered again until they are confirmed; their numbers identify duplicates.
+ * the date itself. A mail is delivered again until its recipient confirms it. Each mail has a sequence number, by which
+ * clients recognize duplicates.
  *
  * @param clock the clock for the dates of mails
  * @param quotaBytes the maximum size of one mailbox
@@ -119,7 +120,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
                     && known.get().name().equals(name)
                     && passwords.verify(username, password, known.map(Mailboxes.User::passwordHash));
             if (!repeated) {
-                // Skipped for a repeated request, which a client sends when the first reply was lost.
+                // Create the account only once: a client repeats the request if the first reply was lost.
                 String hash = passwords.hash(password);
                 write(boxes -> boxes.register(new Mailboxes.User(username, name, hash)));
                 cluster.log().write("CADASTRO " + username);

@@ -198,7 +198,10 @@ record Mailboxes(Sql db) {
         return kept;
     }
 
-    /** Returns the next kept mails after a number, the oldest first, without their bodies. */
+    /**
+     * Returns one page of the kept mails whose number is greater than {@code after}, the oldest first, without their
+     * bodies.
+     */
     List<Line> listKept(String owner, long after) {
         return db.queryAll(
                 Mailboxes::toLine,
@@ -219,7 +222,7 @@ record Mailboxes(Sql db) {
                 .toList();
     }
 
-    /** Returns whether one of these texts contains the words; accents and case are ignored. */
+    /** Returns whether any of {@code texts} contains the search text {@code words}; accents and case are ignored. */
     private static boolean anyContains(String words, String... texts) {
         return Stream.of(texts).anyMatch(text -> PlainText.normalize(text).contains(PlainText.normalize(words)));
     }
@@ -238,8 +241,8 @@ record Mailboxes(Sql db) {
     }
 
     /**
-     * Returns sent mails, the newest first: recipients, subject, day, time, and whether a recipient has not received it
-     * yet. The search ignores accents and case.
+     * Returns the sent mails whose subject or body contains {@code words}, the newest first. Each result has the
+     * recipients, subject, day, time and delivery status. The search ignores accents and case.
      */
     List<Line> findSent(String sender, String words) {
         // The LIKE pattern accepts any character in place of a letter that may have an accent, so the results are

@@ -58,7 +58,7 @@ final class Autograder {
     private static void writeResults(Grade grade, Path file, LocalizedTexts texts) throws IOException {
         ObjectNode results = JSON.createObjectNode().put("score", grade.points());
         if (!grade.graded() && !grade.verdicts().isEmpty()) {
-            // The problem may reveal a hidden test, so it goes to standard output, which only teachers see.
+            // The error text may reveal a hidden test, so it goes to standard output, which only teachers see.
             System.out.println(grade.problem());
             results.put("output", texts.format("not-finished", texts.format("unfinished")));
         } else {

@@ -192,8 +192,8 @@ final class GradeCommand extends LabCommand.Base {
     }
 
     /**
-     * Returns whether a submission has Python files. These can be graded without a Java compiler, which the runtime in
-     * the Linux distribution lacks.
+     * Returns whether a submission has Python files. Python files can be graded without a Java compiler. That matters
+     * because the Java runtime bundled in Regente's Linux archive has no compiler.
      */
     private static boolean hasPython(Submission submission) {
         try {
@@ -230,7 +230,10 @@ final class GradeCommand extends LabCommand.Base {
                 .toList();
     }
 
-    /** Grades a submission, or reuses its cached result. Returns its token hashes for the similarity check. */
+    /**
+     * Grades a submission, or reuses its cached result. Returns the fingerprint of its source code for the plagiarism
+     * check.
+     */
     private Similarity.Fingerprint gradeOrReuse(
             Submission submission,
             int index,

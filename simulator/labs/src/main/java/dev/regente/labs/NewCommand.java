@@ -32,7 +32,10 @@ import picocli.CommandLine.Parameters;
         header = "Creates a project for a lab.",
         description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
 final class NewCommand extends LabCommand.Base {
-    /** The name of the scenario file that students use to explore all event orders. Not every lab has one. */
+    /**
+     * The name of the scenario file with which students model-check their solution, by exploring all orders of events.
+     * Not every lab has one.
+     */
     static final String SEARCH = "search.yaml";
 
     @Parameters(
@@ -133,7 +136,9 @@ final class NewCommand extends LabCommand.Base {
         Files.writeString(file, text);
     }
 
-    /** Copies the visible tests and their scenarios, and sets the algorithm in the search scenario. */
+    /**
+     * Copies the visible tests and their scenarios, and makes the lab's {@link #SEARCH} scenario run {@code algorithm}.
+     */
     private static void copyTests(LabFiles files, Path to, String algorithm) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
         ObjectNode lab = (ObjectNode) yaml.readTree(files.readRequired("lab.yaml"));

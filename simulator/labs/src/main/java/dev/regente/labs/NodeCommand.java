@@ -220,7 +220,10 @@ final class NodeCommand extends LabCommand.Base {
                 MeshConfig.Times.DEFAULT);
     }
 
-    /** Starts a thread that submits each line of standard input to the kernel as a sale. */
+    /**
+     * Starts a thread that submits each line of standard input to the student's kernel as a sale, the client request of
+     * the replicated-log lab.
+     */
     private static void startReadingSales(KernelHost<Object> host) {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
         Thread reader = new Thread(

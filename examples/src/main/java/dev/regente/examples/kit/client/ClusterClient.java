@@ -11,8 +11,8 @@ import javax.net.SocketFactory;
 
 /**
  * Sends requests to the active node of a cluster. If that node fails, the client finds the new active node, logs in
- * again, and repeats the request. A request that changes data carries an id, so that it is carried out only once. Not
- * thread-safe.
+ * again, and repeats the request. A request that changes data has a unique id, so that the server executes the request
+ * only once. Not thread-safe.
  */
 public final class ClusterClient implements AutoCloseable {
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(10);
@@ -27,7 +27,10 @@ public final class ClusterClient implements AutoCloseable {
     private LineConnection connection;
 
     private HostPort currentNode;
-    /** The coordinator to which the last reply redirected this client, or null if it was not a redirect. */
+    /**
+     * The coordinator (the active node) to which the last reply redirected this client, or null if that reply was not a
+     * redirect.
+     */
     private HostPort namedCoordinator;
 
     private int nextNode;

@@ -166,7 +166,7 @@ public final class Dialog implements ClientCallbacks {
                 values);
     }
 
-    /** Asks for a password and does not show it. */
+    /** Asks for a password without echoing the input. */
     public String askSecret(String name, Object... values) {
         String typed = promptAndRead(name, true, values);
         if (typed.isEmpty()) {

@@ -30,7 +30,7 @@ public final class Lesson implements AutoCloseable {
     /**
      * Starts the cluster. All its files are in a directory that {@link #close} deletes.
      *
-     * @param showsProtocol whether to print the replies as they were sent, and the logs of the nodes
+     * @param showsProtocol whether to print the raw protocol replies and the logs of the nodes
      */
     Lesson(
             Class<?> command,

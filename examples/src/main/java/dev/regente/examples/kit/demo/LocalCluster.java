@@ -126,7 +126,7 @@ public final class LocalCluster implements AutoCloseable {
         return processes;
     }
 
-    /** Returns the addresses of the nodes for clients. */
+    /** Returns the addresses at which the nodes serve clients. */
     public List<HostPort> addresses() {
         return addresses;
     }
@@ -145,15 +145,15 @@ public final class LocalCluster implements AutoCloseable {
     public int awaitCoordinator() throws IOException {
         try (ClusterClient client = createClient()) {
             // ATIVO is not a real command. Inactive nodes redirect it, so the client ends up at the active node, which
-            // rejects it.
+            // replies with an error.
             client.call("ATIVO");
             return 1 + addresses.indexOf(client.currentNode());
         }
     }
 
     /**
-     * Waits until every node knows a coordinator. Until then, a newly started node may be unable to vote in the next
-     * election.
+     * Waits until every node knows a coordinator (the active node). Until then, a newly started node may be unable to
+     * vote in the next election.
      */
     void awaitCoordinatorKnown() throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TIMEOUT.toNanos();

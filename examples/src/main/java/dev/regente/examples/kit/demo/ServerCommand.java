@@ -402,7 +402,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     }
 
     /**
-     * Returns the addresses for clients: node K has the host of its election address, and port {@code base + K - 1}.
+     * Returns the addresses at which the nodes serve clients: node K has the host of its election address, and port
+     * {@code base + K - 1}.
      */
     private static Map<Integer, HostPort> parseClientAddresses(String peers, int base) {
         Map<Integer, HostPort> addresses = new TreeMap<>();
@@ -421,7 +422,7 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     /**
      * Creates the SQLite file if necessary, restricts it to its owner, and returns its path. New {@code -wal} and
-     * {@code -shm} files inherit its permissions, but existing ones must be restricted separately.
+     * {@code -shm} files inherit the database file's permissions, but existing ones must be restricted separately.
      */
     private Path prepareDatabaseFile() throws IOException {
         for (String suffix : new String[] {"-wal", "-shm"}) {

@@ -76,7 +76,7 @@ public record Terminal(Input lines, PrintStream out) {
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
             if (terminal.getWidth() == 0) {
-                // Line editing does not work without the terminal's width.
+                // Line editing does not work if the terminal's width is unknown.
                 terminal.close();
                 return Optional.empty();
             }

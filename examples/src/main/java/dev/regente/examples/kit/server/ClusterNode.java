@@ -44,7 +44,7 @@ public final class ClusterNode implements AutoCloseable {
      * @param election the settings of the election: its name, nodes and data directory
      * @param lease how long the other nodes wait for a silent coordinator before they elect another
      * @param self the number of this node
-     * @param addresses the address of each node for clients
+     * @param addresses the address at which each node serves clients
      * @throws IllegalArgumentException if the settings of the election contradict each other
      */
     public ClusterNode(

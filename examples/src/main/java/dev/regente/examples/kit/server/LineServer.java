@@ -28,8 +28,8 @@ import javax.net.ssl.SSLSocketFactory;
 /**
  * A server that reads requests and sends replies as lines, with one thread for each connection. A faulty client blocks
  * only its own connection: there are limits for the length of a request, and for the time to receive it and to send the
- * reply. If the maximum number of connections is reached, the server closes the connection that has been idle longest
- * without a login.
+ * reply. If the maximum number of connections is reached, the server closes the longest idle connection among those
+ * whose client is not logged in.
  */
 public final class LineServer implements AutoCloseable {
 

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Hashes and checks passwords with bcrypt. After five wrong attempts a name is locked for one minute, whether the
+ * Hashes and checks passwords with bcrypt. After five wrong attempts a user name is locked for one minute, whether the
  * account exists or not. Each node counts the attempts in its own memory. Thread-safe.
  */
 public final class Passwords {
@@ -30,7 +30,10 @@ public final class Passwords {
     private final int cost;
     private final LongSupplier nanos;
     private final String dummyHash;
-    /** Limits concurrent hashing. It is slow on purpose, and many logins must not use up the processor. */
+    /**
+     * Limits concurrent hashing. Hashing is deliberately slow, so many simultaneous logins could otherwise use up all
+     * CPU time.
+     */
     private final Semaphore hashingPermits = new Semaphore(2);
 
     private final Map<String, Failures> failures = new LinkedHashMap<>() {
@@ -43,8 +46,8 @@ public final class Passwords {
     /**
      * Creates a password checker.
      *
-     * @param cost the bcrypt cost factor from 4 to 31; hashing uses 2 to the power of this number of rounds, and 10
-     *     takes about a tenth of a second
+     * @param cost the bcrypt cost factor from 4 to 31; hashing uses 2^cost rounds, and a cost of 10 takes about a tenth
+     *     of a second
      * @param nanos a monotonic clock in nanoseconds
      */
     public Passwords(int cost, LongSupplier nanos) {

@@ -26,7 +26,7 @@ public interface Session {
         return USUAL_MAX_BYTES;
     }
 
-    /** Returns whether this node answers such a request while it is not active. */
+    /** Returns whether this node answers {@code request} even while it is not the active (elected) node. */
     default boolean answersWhenInactive(Line request) {
         return false;
     }

@@ -14,7 +14,7 @@ import org.sqlite.SQLiteErrorCode;
 
 /**
  * The database that all nodes share: a SQLite file for nodes on one machine, or PostgreSQL. Every write is fenced:
- * {@link JdbcGuard} checks the writer's token in the same transaction. Thread-safe.
+ * {@link JdbcGuard} checks the writer's fencing token in the same transaction. Thread-safe.
  */
 public final class SharedStore implements AutoCloseable {
     private static final int WAIT_MILLIS = 3000;
@@ -28,7 +28,10 @@ public final class SharedStore implements AutoCloseable {
 
     private final DataSource database;
     private final JdbcGuard guard;
-    /** Stays open so that SQLite keeps its journal files. Otherwise every write would create them again. */
+    /**
+     * A connection that stays open so that SQLite keeps its journal files. Otherwise every write would create them
+     * again.
+     */
     private final Connection openConnection;
 
     /**

@@ -51,7 +51,7 @@ public final class FollowedLeaderCheck implements Checker {
     private final long timeoutNanos;
     /**
      * The shortest time without messages after which a node may consider a peer failed. It is one heartbeat interval
-     * less than the timeout, because solutions may count intervals.
+     * less than the timeout, because students' solutions may count missed heartbeats instead of measuring time.
      */
     private final long shortestSilenceNanos;
     /**
@@ -104,7 +104,10 @@ public final class FollowedLeaderCheck implements Checker {
         }
     }
 
-    /** Applies a notice to the view. Returns a description of the violation, or null if the notice is valid. */
+    /**
+     * Updates a node's view from a notice that the node has published. Returns a description of the violation, or null
+     * if the notice is valid.
+     */
     private String applyNotice(NodeId node, View view, Notice notice, long now) {
         if (notice instanceof ElectionNotice.Elected) {
             elected.add(node);

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 
 /**
  * Tracks the sales that the nodes of a replicated log have recorded, and checks that all nodes record them in the same
- * order. It is immutable because a search stores one in each state.
+ * order. This class is immutable, because the model checker stores a ledger in each explored state.
  *
  * @param order the sales that any node has recorded, in the order in which all nodes must record them
  * @param counts the number of those sales that each running node has recorded since it last started
@@ -27,8 +27,8 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     public static final int MAX_SALES = 99;
 
     /**
-     * Returns the id of the sale with this number, starting at 1. The string is interned, so that {@code ==} behaves
-     * the same in every test.
+     * Returns the id of the sale with the given number; numbers start at 1. The string is interned, so that a student's
+     * comparison with {@code ==} behaves the same in every test.
      */
     public static String formatSaleId(int number) {
         return String.format(Locale.ROOT, "sale-%02d", number).intern();
@@ -39,7 +39,7 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     }
 
     /**
-     * Returns the rule that a node would violate by recording this sale next, or null if there is none.
+     * Returns the rule that a node would violate by recording {@code sale} next, or null if there is none.
      *
      * @param sold the ids that clients may have sent
      */
@@ -67,7 +67,10 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
         return new Ledger(longer, more);
     }
 
-    /** Returns the ledger after a node has crashed. The node records from the beginning when it restarts. */
+    /**
+     * Returns the ledger after a node has crashed. After its restart, the node must record all sales again from the
+     * first one.
+     */
     public Ledger withCrashedNode(NodeId node) {
         Map<NodeId, Integer> fewer = new TreeMap<>(counts);
         fewer.remove(node);
@@ -85,8 +88,8 @@ public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     }
 
     /**
-     * Returns whether the id of a sale is somewhere in these stores. All values are searched, because the student
-     * chooses the storage format.
+     * Returns whether the id of a sale occurs anywhere in {@code stores}, the data that a node has persisted. All
+     * values are searched, because the student chooses the storage format.
      */
     public static boolean isOnDisk(String sale, Map<String, List<Value>> stores) {
         return stores.values().stream().flatMap(List::stream).anyMatch(each -> contains(each, sale));

@@ -16,7 +16,10 @@ import java.util.TreeMap;
 public final class SuccessorCheck implements Checker {
     private final Map<NodeId, NodeId> successors = new TreeMap<>();
 
-    /** Records a node's successor, and returns a setting that lists only the node and that successor. */
+    /**
+     * Records a node's successor, and returns a copy of the node's configuration that lists only the node and that
+     * successor.
+     */
     public Setting restrict(Setting setting) {
         NodeId successor = setting.ahead(1);
         successors.put(setting.self(), successor);

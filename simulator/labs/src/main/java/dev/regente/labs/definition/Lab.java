@@ -39,8 +39,8 @@ public record Lab(
         List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
     /**
-     * The seed that identifies a test's first hand-written run (see {@link Fixed}). It does not depend on the teacher's
-     * secret, and is above all seeds that {@code lab test} uses for random runs.
+     * The seed that identifies a test's first hand-written run (see {@link Fixed}). Unlike the random seeds of hidden
+     * tests, it is the same in every course. It is above all seeds that {@code lab test} uses for random runs.
      */
     private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
 
@@ -129,8 +129,8 @@ public record Lab(
         }
 
         /**
-         * Returns the test definition that applies to the run with this seed: this test, or a derived one for a fixed
-         * run.
+         * Returns the test definition that applies to the run with the given seed: this test for a random run, or a
+         * test built from the {@link Fixed} entry for a hand-written run.
          */
         public Test forSeed(long seed) {
             if (seed < FIRST_FIXED_SEED || seed >= FIRST_FIXED_SEED + fixed.size()) {
@@ -154,7 +154,7 @@ public record Lab(
                     hidden,
                     List.of());
         }
-        /** Returns the scenario of the run with this seed. Consecutive seeds cycle through the scenarios. */
+        /** Returns the scenario of the run with the given seed. Consecutive seeds cycle through the scenarios. */
         public ScenarioSource scenario(long seed) {
             return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
         }
@@ -191,7 +191,7 @@ public record Lab(
         return mapTests(test -> test.withHintAndPoints(test.hint(), points.getOrDefault(test.number(), test.points())));
     }
 
-    /** Returns this lab with hints that name the methods of the Python package. */
+    /** Returns a copy of this lab for Python solutions, whose hints use Python method names instead of Java ones. */
     public Lab withPythonHints() {
         return mapTests(test -> test.withHintAndPoints(
                 new Text(
@@ -212,7 +212,10 @@ public record Lab(
         return tests.stream().mapToInt(Test::points).sum();
     }
 
-    /** Returns a copy that contains only this test, so that hidden tests are never sent to a submission's JVM. */
+    /**
+     * Returns a copy of this lab that contains only {@code test}, so that hidden tests are never sent to a submission's
+     * JVM.
+     */
     public Lab withOnlyTest(Test test) {
         return withTests(List.of(test));
     }

@@ -69,8 +69,8 @@ public record LabFiles(String name, Path directory) {
     }
 
     /**
-     * Returns the source of the starter class, the skeleton that students complete. If it exists only in English, its
-     * comments are translated.
+     * Returns the source of the starter class, the skeleton that students complete. If Portuguese is requested but the
+     * class exists only in English, its comments are translated.
      */
     public String readStarter(String kernel, LocalizedTexts texts) throws IOException {
         String file = "/" + kernel + ".java";

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
  */
 public final class GeneratedRemarks {
     private static final String PLACEHOLDER_MARK = "\0";
-    /** Matches the lines below a heading: compiler errors, their indented details, and uses of forbidden APIs. */
+    /**
+     * Matches the detail lines of a generated remark about rejected code: compiler errors, their indented details, and
+     * uses of forbidden APIs.
+     */
     private static final Pattern DETAIL =
             Pattern.compile("[^:]*\\.java:-?\\d+: .*|\\s{2,}\\S.*|[^\\s:]+\\.[^\\s:]+(, (line|linha) \\d+)?: .*; .*");
 

@@ -28,9 +28,9 @@ import java.util.stream.Stream;
 /**
  * Fills in a CSV grade sheet exported from Moodle, Canvas or another learning platform.
  *
- * <p>Points are scaled to the sheet's maximum grade. The list of lost points is appended to the teacher's own comment,
- * and replaces the list from an earlier grading. Rows are matched by student id, or by name if the sheet lacks the
- * platform's ids. Unmatched rows and non-numeric grades are left unchanged.
+ * <p>Points are scaled to the sheet's maximum grade. A generated remark that lists the failed tests is appended to the
+ * teacher's own comment, and replaces the remark from an earlier grading. Rows are matched by student id, or by name if
+ * the sheet lacks the platform's ids. Unmatched rows and non-numeric grades are left unchanged.
  */
 public final class GradeSheet {
     private static final Pattern IDS =
@@ -209,8 +209,8 @@ public final class GradeSheet {
     }
 
     /**
-     * Formats the points scaled to {@code maxGrade}, using its decimal separator. Does not scale if {@code maxGrade} is
-     * null.
+     * Formats the points scaled to {@code maxGrade}, with the same decimal separator as {@code maxGrade}. Does not
+     * scale if {@code maxGrade} is null.
      */
     private static String formatPoints(Grade grade, Lab lab, String maxGrade) {
         BigDecimal scale =
@@ -246,7 +246,7 @@ public final class GradeSheet {
                 .filter(i -> name.matcher(names.get(i).strip()).matches());
     }
 
-    /** Returns whether this is the header row. */
+    /** Returns whether {@code row} is the header row. */
     private static boolean isHeader(List<String> row) {
         return row.size() > 1
                 && row.stream()

@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Collects the grades of a course and reports progress. The table and the student's feedback page are written as soon
- * as each grade is known.
+ * Collects the grades of a course and reports progress. The table {@code grades.csv} and the student's feedback page
+ * are written as soon as each grade is known.
  */
 public final class Gradebook {
     private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -44,7 +44,7 @@ public final class Gradebook {
         Files.createDirectories(directory.resolve("feedback"));
     }
 
-    /** Adds the grade of the submission at this index. */
+    /** Adds the grade of the submission at the given index. */
     public synchronized void add(int index, Grade grade) {
         grades[index] = grade;
         try {

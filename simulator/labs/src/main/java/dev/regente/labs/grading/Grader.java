@@ -80,7 +80,10 @@ public final class Grader implements AutoCloseable {
         trustsPython = trusts;
     }
 
-    /** Returns a seed that nobody can predict without the secret. It is the same for all students. */
+    /**
+     * Derives the first seed of the hidden tests, which nobody can predict without {@code secret}. The seed is the same
+     * for all students.
+     */
     private static long deriveSeed(byte[] secret) {
         if (secret.length == 0) {
             return PUBLIC_SEED;

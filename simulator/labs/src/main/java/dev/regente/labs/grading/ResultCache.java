@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 
 /**
  * Caches grading results in one file per submission. A result is reused as long as the submission's files, the lab, the
- * secret, the language and Regente's version are unchanged.
+ * teacher's secret (which seeds the hidden tests), the language and Regente's version are unchanged.
  */
 public final class ResultCache {
     private static final ObjectMapper JSON = new ObjectMapper();

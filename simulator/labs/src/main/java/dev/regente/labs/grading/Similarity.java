@@ -54,7 +54,7 @@ public final class Similarity {
         programs.add(new Fingerprint(program.name(), own, program.published()));
     }
 
-    /** Returns all pairs with at least this similarity, the most similar first. */
+    /** Returns all pairs of programs whose similarity is at least {@code percent}, the most similar first. */
     public List<Pair> findPairs(int percent) {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
@@ -125,7 +125,7 @@ public final class Similarity {
 
     /**
      * Writes the hashes of the published solutions during the build. The starter files are included, because the
-     * starter file of one lab may solve another.
+     * starter file of one lab may contain the solution of another lab.
      *
      * @param arguments the output file, a base directory, and then the subdirectories that contain solutions
      */

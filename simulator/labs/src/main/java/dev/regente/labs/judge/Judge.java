@@ -35,7 +35,10 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Runs a student's kernel through the tests of a lab. Results depend only on virtual time and counted events. */
+/**
+ * Runs the tests of a lab on a student's kernel (the state machine that implements an algorithm). Results do not depend
+ * on the machine's speed, because all limits are in virtual time or in numbers of events.
+ */
 public record Judge(Lab lab, KernelFactory kernels) {
     private static final int HIGHEST_ID = 99;
     /**
@@ -61,9 +64,9 @@ public record Judge(Lab lab, KernelFactory kernels) {
         }
 
         /**
-         * Returns the hint for a failed test. There is none after an exception or an endless loop, because the reason
-         * already names the line and a hint about the algorithm would mislead. Sending a message to oneself counts as a
-         * mistake in the algorithm, so it keeps the hint.
+         * Returns the hint for a failed test. Returns an empty string after an exception or an endless loop, because
+         * {@link #reason} already names the source line and a hint about the algorithm would mislead. Sending a message
+         * to oneself counts as a mistake in the algorithm, so the hint is still returned in that case.
          */
         public String findHint(LocalizedTexts texts) {
             boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
@@ -117,8 +120,8 @@ public record Judge(Lab lab, KernelFactory kernels) {
     }
 
     /**
-     * Simulates a run without evaluating it. The student's JVM does this so that the grader can replay the reported
-     * effects.
+     * Simulates a run without evaluating it. This method is called in the child JVM that runs the student's code. That
+     * JVM reports the kernels' actions to the grader, which replays and evaluates them.
      */
     public void simulate(Lab.Test test, long seed) {
         run(test, seed, List.of());

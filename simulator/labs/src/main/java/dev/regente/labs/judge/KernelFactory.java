@@ -6,10 +6,13 @@ import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.List;
 
-/** Creates the student's kernels, one for each start of a node, in this JVM or in a separate one. */
+/**
+ * Creates instances of a student's kernel, the state machine that implements a lab's algorithm. A new instance is
+ * created each time a node starts, either in this JVM or in a separate process.
+ */
 @FunctionalInterface
 public interface KernelFactory {
-    /** Creates a kernel for a node with this setting. */
+    /** Creates a kernel for the node that {@code setting} describes. */
     Kernel<?> createKernel(Setting setting);
 
     /** Called when a run begins, to discard the state of earlier runs. */

@@ -34,9 +34,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Tests a replicated log by exploring all event orders breadth-first, up to a number of states. The search starts after
- * the first node has been elected. Links are FIFO, so that the search order does not depend on message hashes, which
- * differ between languages and processes. An instance can be run only once.
+ * Model-checks a student's replicated log of sales by exploring all event orders breadth-first, up to a maximum number
+ * of states. The search starts after the first node has been elected. Links are FIFO, so that the search order does not
+ * depend on message hashes, which differ between languages and processes. An instance can be run only once.
  */
 final class SalesSearch {
     private static final int MAX_ELECTION_STEPS = 200;
@@ -84,7 +84,8 @@ final class SalesSearch {
     }
 
     /**
-     * Prints the steps that {@link #run} has found, and writes a page that shows them. Does nothing if there are none.
+     * Prints the steps that lead to the violation that {@link #run} has found, and writes a page that shows them. Does
+     * nothing if the search found no violation.
      */
     void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
         if (found != null) {
@@ -169,7 +170,7 @@ final class SalesSearch {
             return ledger;
         }
 
-        /** Returns the sales that this node has stored durably. */
+        /** Returns the sales that {@code node} has stored durably. */
         @Override
         public Object fact(NodeState node, Kernel<?> kernel) {
             return sold.stream()

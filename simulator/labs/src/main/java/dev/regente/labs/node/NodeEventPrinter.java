@@ -19,8 +19,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * Prints the events of a real lab node, such as who leads. The node's threads only enqueue lines, so a slow terminal
- * cannot block the node.
+ * Prints the events of a node that runs a student's solution over TCP, such as leader changes. The node's threads only
+ * enqueue lines, so a slow terminal cannot block the node.
  */
 public final class NodeEventPrinter implements KernelSetup.Listener {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");

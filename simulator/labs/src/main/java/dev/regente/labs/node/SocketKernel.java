@@ -18,9 +18,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Adapts a student's kernel to a real node. Most labs assume, as in the simulator, that the network is up from the
- * start and loses no messages, so the student's kernel is started only after the running peers have connected. All of
- * its stores are written to one journal.
+ * Adapts a student's kernel (the state machine that implements a lab's algorithm) to a real node that communicates over
+ * TCP. Most labs assume, as in the simulator, that the network is up from the start and loses no messages, so the
+ * student's kernel is started only after the running peers have connected. The student's kernel may persist records in
+ * several named stores; this class writes them all to one journal.
  */
 public final class SocketKernel implements Kernel<Object> {
     /** The name of the node's only store, which holds the records of all stores that the student's kernel uses. */

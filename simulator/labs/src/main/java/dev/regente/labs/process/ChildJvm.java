@@ -32,7 +32,7 @@ public final class ChildJvm implements AutoCloseable {
     private ScheduledFuture<?> timeout;
     private volatile boolean timedOut;
 
-    /** Starts the process with this main class. */
+    /** Starts a JVM that runs the class {@code main}. */
     ChildJvm(Sandbox sandbox, Class<?> main) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -55,8 +55,8 @@ public final class ChildJvm implements AutoCloseable {
     }
 
     /**
-     * Kills the process after this many seconds, replacing any earlier limit. This only guards against processes that
-     * hang.
+     * Kills the process after the given number of seconds, replacing any earlier limit. This only guards against
+     * processes that hang.
      */
     void killAfter(long seconds, ScheduledExecutorService timer) {
         if (timeout != null) {

@@ -24,7 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * The main class of the child JVM that runs a student's kernels and reports their effects to the grader.
+ * The main class of the child JVM that runs a student's kernels and reports their effects (sent messages, timers,
+ * writes and notices) to the grader.
  *
  * <p>For a hidden test or a state search, the grader runs the simulation and sends one event at a time, so this JVM
  * never sees the scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader

@@ -23,7 +23,8 @@ import java.util.function.Supplier;
 
 /**
  * Runs a student's class in a {@link ChildJvm}, and restarts that JVM if it has exited. The kernels created here are
- * proxies that replay the effects of the student's kernels. {@link KernelMain} describes the protocol.
+ * proxies that replay the effects (sent messages, timers, writes and notices) of the student's kernels. {@link
+ * KernelMain} describes the protocol.
  */
 public final class KernelProcess implements KernelFactory, AutoCloseable {
     /**

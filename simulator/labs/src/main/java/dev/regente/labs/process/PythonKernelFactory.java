@@ -63,7 +63,8 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
      */
     public static PythonKernelFactory createSandboxed(PythonProgram student, Python found, Sandbox sandbox)
             throws IOException {
-        // Resolve the links of a virtual environment, and expose only the libraries of a prefix such as ~/.local.
+        // Resolve the symbolic links of a Python virtual environment. Expose only the library directories of Python's
+        // installation prefix, because a prefix such as ~/.local also holds private files.
         Python python =
                 new Python(found.executable().toRealPath(), found.prefix().toRealPath());
         List<Path> visible = new ArrayList<>(List.of(python.executable()));

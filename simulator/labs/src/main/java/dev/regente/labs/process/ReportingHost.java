@@ -9,9 +9,9 @@ import dev.regente.sim.algorithm.paper.CountedMessage;
 import java.util.Objects;
 
 /**
- * The {@link Host} of a student's kernel in the child JVM, which reports each effect to the grader. If the child JVM
- * simulates the run, its simulator also applies the effect and provides the result. Otherwise the grader provides the
- * result.
+ * The {@link Host} of a student's kernel in the child JVM, which reports each effect (such as sending a message or
+ * starting a timer) to the grader. If the child JVM simulates the run, its simulator also applies the effect and
+ * provides the result. Otherwise the grader provides the result.
  *
  * @param messages the sent messages, which the grader refers to by index; unused if the child JVM simulates the run
  * @param localHost the host of the child JVM's simulator, or null if the grader simulates the run

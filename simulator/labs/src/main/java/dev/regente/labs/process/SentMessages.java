@@ -6,7 +6,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The messages of one run in the student's JVM. The grader knows them only by their numbers. */
+/**
+ * Stores the messages that a student's kernels send during one simulation run. The messages stay in the child JVM that
+ * runs the student's code, and the grader refers to them by number.
+ */
 final class SentMessages {
     private final List<Object> messages = new ArrayList<>();
     // This collection is used only for lookups, so its undefined order cannot affect results.
@@ -16,8 +19,8 @@ final class SentMessages {
     /**
      * Creates an empty store.
      *
-     * @param search whether equal messages get the same number; a search needs this to recognize states that it has
-     *     already visited
+     * @param search whether equal messages get the same number; the model checker needs this to recognize states that
+     *     it has already visited
      */
     SentMessages(boolean search) {
         this.search = search;

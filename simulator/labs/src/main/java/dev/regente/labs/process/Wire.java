@@ -218,8 +218,8 @@ final class Wire {
     }
 
     /**
-     * Writes a setting or a lab. Only the grader sends records, so the grader never instantiates a record from data
-     * that a submission controls.
+     * Writes a record: a node's {@link Setting} or a {@link Lab}. Only the grader sends records, so the grader never
+     * instantiates a record from data that a submission controls.
      */
     Wire writeRecord(Record record) {
         return writeValue(RecordValues.toValue(record));

@@ -61,7 +61,7 @@ public record Program(String className, Map<String, byte[]> classes, List<String
     }
 
     /**
-     * Compiles the chosen files, and checks the byte code.
+     * Compiles a student's source files, and checks the byte code for forbidden APIs.
      *
      * @param sources the files to compile; the first one declares the student's kernel class
      */

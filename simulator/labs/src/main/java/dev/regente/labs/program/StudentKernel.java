@@ -15,7 +15,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Wraps a student's kernel to capture what it prints, and to rethrow its exceptions as {@link StudentException}.
+ * Wraps a student's kernel (the state machine that implements a lab's algorithm) to capture what it prints, and to
+ * rethrow its exceptions as {@link StudentException}.
  *
  * @param kernel the instance of the student's class
  */

@@ -45,7 +45,7 @@ public final class ProjectLibrary {
 
     private ProjectLibrary() {}
 
-    /** Writes the repository into this directory. */
+    /** Writes the repository into the directory {@code repository}. */
     public static void write(Path repository, String version) throws IOException {
         write(repository, "election-lib", version, Resources.location(Kernel.class));
         write(repository, "simulator-core", version, Resources.location(Setting.class));

@@ -48,8 +48,8 @@ public final class ArchiveReader {
     }
 
     /**
-     * Returns whether this is the name of a tar archive, including names like {@code work.tar (1).gz} that browsers
-     * give to a second download.
+     * Returns whether {@code name} is the name of a tar archive, including names like {@code work.tar (1).gz} that
+     * browsers give to a second download.
      */
     static boolean isTar(String name) {
         return name.toLowerCase(Locale.ROOT).matches("(?s).*\\.(tar|tgz|tar[ (_-]{0,2}[0-9]{0,3}\\)?\\.gz)");

@@ -60,7 +60,7 @@ public record JavaSource(
     }
 
     /**
-     * Returns whether the keyword at this index starts a type declaration. "record" may also be an identifier, and
+     * Returns whether the keyword at index {@code i} starts a type declaration. "record" may also be an identifier, and
      * "class" may be part of a class literal.
      */
     private static boolean startsDeclaration(List<String> tokens, int i) {

@@ -27,12 +27,12 @@ public record PythonSource(String name, String text, List<String> tokens) implem
         return new PythonSource(name, text, tokenize(text));
     }
 
-    /** Returns the name of the file in which students write this class. */
+    /** Returns the name of the file in which students write the class named {@code kernel}. */
     public static String fileNameOf(String kernel) {
         return kernel.toLowerCase(Locale.ROOT) + ".py";
     }
 
-    /** Returns whether the file defines a class of this name. */
+    /** Returns whether the file defines a class named {@code type}. */
     boolean declares(String type) {
         return java.util.Collections.indexOfSubList(tokens, List.of("class", type)) >= 0;
     }

@@ -138,7 +138,7 @@ public final class SourceSelection {
         return Stream.of(file.name().toLowerCase(Locale.ROOT).split("\\P{L}+")).anyMatch(BACKUP_WORDS::contains);
     }
 
-    /** Returns the files that do not match, or all files if every one matches. */
+    /** Returns the files that do not match {@code removed}, or all files if every one matches. */
     private static <T> List<T> excludeUnlessAll(List<T> files, Predicate<T> removed) {
         List<T> left = new ArrayList<>(files);
         left.removeIf(removed);

@@ -52,7 +52,7 @@ public record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
     }
 
     /**
-     * Returns the penalty, counting calendar days in this zone. A day has 23 or 25 hours when daylight saving time
+     * Returns the penalty, counting calendar days in {@code zone}. A day has 23 or 25 hours when daylight saving time
      * changes.
      */
     public int computePenalty(Instant time, ZoneId zone) {

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public record Submission(String id, String name, List<Path> files, boolean late, int penalty) {
     /**
      * Matches Moodle's file names, such as "Ana Souza_1234567_assignsubmission_file_Ring.java", and its folder names,
-     * which lack the last part.
+     * which lack the trailing "_Ring.java".
      */
     private static final Pattern MOODLE = Pattern.compile("(.+)_(\\d+)_assignsubmission_\\w+?(_.*)?");
     /**

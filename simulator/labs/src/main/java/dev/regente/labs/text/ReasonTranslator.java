@@ -40,8 +40,8 @@ public final class ReasonTranslator {
         }
 
         /**
-         * Returns the shortest possible value of each placeholder, or null if the reason does not match. It does not
-         * backtrack, because a reason may contain arbitrary text from a student.
+         * Returns the shortest possible value of each placeholder, or null if the reason does not match. Matching never
+         * backtracks, so that arbitrary text from a student's program cannot make it slow.
          */
         List<String> match(String reason) {
             String last = english.get(placeholders.size());
