@@ -40,12 +40,13 @@ public final class DemoCommand implements Callable<Integer> {
             names = "--algorithm",
             defaultValue = "bully",
             converter = AlgorithmConverter.class,
-            description = "bully or ring (default: bully).")
+            description = "The election algorithm: bully or ring (default: bully).")
     private Algorithm algorithm;
 
     @Option(
             names = "--auto",
-            description = "Run unattended: sell, kill, restart, check every sale; exit status 0 only if none was lost.")
+            description = "Run unattended: record sales while nodes are killed and restarted, then check every"
+                    + " sale. The exit status is 0 only if all checks pass.")
     private boolean auto;
 
     @Option(names = "--seconds", description = "With --auto: how long to sell, 10 to 3600 (default: 30).")
@@ -57,7 +58,7 @@ public final class DemoCommand implements Callable<Integer> {
             description = "With --auto: how many clients sell at once (default: 4).")
     private int clients;
 
-    @Option(names = "--rate", description = "With --auto: sales a second, all clients together (default: 100).")
+    @Option(names = "--rate", description = "With --auto: the total number of sales per second (default: 100).")
     private int rate = 100;
 
     @Option(names = "--json", paramLabel = "FILE", description = "With --auto: write the report to this file, as JSON.")

@@ -44,7 +44,8 @@ public final class MembersCommand implements Callable<Integer> {
 
     private String action;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "4=HOST:PORT, or 4 to remove it.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "For add and move, the node's number and address, such as 4=HOST:PORT. For remove, only"
+                    + " its number, such as 4.")
     private String node;
 
     @Option(
@@ -57,15 +58,14 @@ public final class MembersCommand implements Callable<Integer> {
     @Option(names = "--cluster", description = "The name of the cluster, if the nodes were started with --cluster.")
     private String cluster;
 
-    @Option(names = "--id", description = "With a certificate: the node number for which the certificate was issued.")
+    @Option(names = "--id", description = "If you authenticate with a certificate: the node number for which it was issued.")
     private Integer id;
 
     @Option(
             names = "--force",
-            description = {
-                "With add or remove: proceed even if no majority would be reachable afterwards, which stops the",
-                "cluster until one is. With add: also accept a new disk under a number whose old disk is lost."
-            })
+            description = "With add or remove: proceed even if no majority of the voters would be reachable"
+                    + " afterwards; the cluster then has no leader until a majority is reachable. With add: also"
+                    + " accept a node that reuses the number of a node whose disk was lost.")
     private boolean force;
 
     @Mixin

@@ -61,40 +61,40 @@ public final class NodeCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "replace",
-            description = {
-                "replace: this node's disk is lost for good, and an empty --data takes its place. All other",
-                "voters must run and answer. Exits when that is done; start the node after it."
-            })
+            description = "Use 'replace' if this node's disk is permanently lost, with an empty directory as"
+                    + " --data. All other voters must be running. The command exits when the replacement is"
+                    + " done; then start the node without 'replace'.")
     String action;
 
     @Option(
             names = "--force",
-            description = {
-                "With replace: accept the answers of a majority. If only the missing nodes know of a term that the",
-                "lost disk voted in, two nodes may then hold one token."
-            })
+            description = "With replace: proceed when a majority of the voters has answered, instead of all of"
+                    + " them. This is unsafe: if only the missing voters know the last term in which this node"
+                    + " voted, two leaders may get the same fencing token.")
     boolean force;
 
     @Mixin
     NodeOptions node;
 
-    @Option(names = "--safety", defaultValue = "leased", description = "${COMPLETION-CANDIDATES} (leased).")
+    @Option(names = "--safety", defaultValue = "leased", description = "The safety level: ${COMPLETION-CANDIDATES} (default: leased).")
     Safety safety;
 
     @Option(
             names = "--preemption",
             defaultValue = "sticky",
             converter = PreemptionConverter.class,
-            description =
-                    "What the preferred leader does when it returns: sticky, manual or after-stable:TIME (sticky).")
+            description = "Whether a higher-priority node takes over from the current leader: sticky (never),"
+                    + " manual (on request) or after-stable:TIME (after it has been stable for TIME). Default:"
+                    + " sticky.")
     Preemption preemption;
 
-    @Option(names = "--events", defaultValue = "text", description = "How to print events: json or text (text).")
+    @Option(names = "--events", defaultValue = "text", description = "The output format of events: json or text (default: text).")
     EventFormat events;
 
     @Option(
             names = "--commands",
-            description = "Read commands from standard input, one a line: hand-off, hand-off 2, step-down 10s.")
+            description = "Read commands from standard input, one per line, such as hand-off, hand-off 2 or"
+                    + " step-down 10s.")
     boolean commands;
 
     @Option(
@@ -190,7 +190,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
         if (observation.messages && events == EventFormat.JSON) {
             throw new IllegalArgumentException(
-                    "--messages prints text; with --events json, --trace FILE has the messages as JSON");
+                    "--messages prints text and cannot be used with --events json; use --trace FILE for JSON");
         }
         if (probe != null && probe.isZero()) {
             throw new IllegalArgumentException("--probe must be greater than 0");

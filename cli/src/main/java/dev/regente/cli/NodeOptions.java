@@ -41,14 +41,14 @@ final class NodeOptions {
     @Option(
             names = "--cluster",
             defaultValue = "regente",
-            description = "The name of the cluster; nodes of other clusters are refused (regente).")
+            description = "The name of the cluster; nodes of other clusters are refused (default: regente).")
     String cluster;
 
     @Option(
             names = "--algorithm",
             defaultValue = "bully",
             converter = AlgorithmConverter.class,
-            description = "The election algorithm: bully or ring (bully).")
+            description = "The election algorithm: bully or ring (default: bully).")
     private Algorithm algorithm;
 
     @Mixin
@@ -57,20 +57,23 @@ final class NodeOptions {
     @Option(
             names = "--priority",
             converter = PriorityConverter.class,
-            description = "Priority (0). The highest is preferred as leader; ties go to the higher node number."
-                    + " With 'never', the node only votes.")
+            description = "The priority of this node (default: 0). The node with the highest priority is preferred"
+                    + " as leader; ties go to the higher node number. With 'never', the node votes but never"
+                    + " leads.")
     private Integer priority;
 
     @Option(
             names = "--role",
             converter = NodeRoleConverter.class,
-            description = "What this node may do: voter, witness or observer (as in --peers, or voter).")
+            description = "The role of this node: voter, witness (votes but never leads) or observer (does not"
+                    + " vote). Default: the role given in --peers, otherwise voter.")
     private Role role;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "Directory for this node's votes.")
+    @Option(names = "--data", paramLabel = "DIR", description = "The directory in which this node stores its votes, so that they survive a restart.")
     Path data;
 
-    @Option(names = "--volatile", description = "Store no votes: after restarts a token may be given twice.")
+    @Option(names = "--volatile", description = "Keep votes in memory only. After restarts, the same fencing token may then be issued"
+                    + " twice.")
     private boolean volatileData;
 
     @Option(
@@ -131,7 +134,7 @@ final class NodeOptions {
         for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
             if (isGiven(option)) {
                 throw new IllegalArgumentException(
-                        option + " is for fixed nodes: leave it out with " + store.findStoreOption());
+                        option + " is for fixed nodes listed in --peers: leave it out when you use " + store.findStoreOption());
             }
         }
         builder.register(store.open());

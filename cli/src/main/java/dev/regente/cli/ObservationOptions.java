@@ -33,33 +33,28 @@ final class ObservationOptions {
             names = "--http",
             paramLabel = "[HOST:]PORT",
             converter = HttpAddressConverter.class,
-            description = {
-                "Answer /live /ready /leader /token /explain /metrics there; on loopback unless a host is given;",
-                "with port 0 the system chooses, and the address is printed."
-            })
+            description = "Serve the HTTP endpoints /live, /ready, /leader, /token, /explain and /metrics at this"
+                    + " address. The default host is loopback. With port 0, a free port is chosen and printed.")
     InetSocketAddress http;
 
     @Option(
             names = "--event-log",
             paramLabel = "FILE",
-            description = "Also write every event as a line of JSON to this file, in at most 5 files of 10 MB.")
+            description = "Also write every event to this file as a line of JSON. The log is rotated over at most 5"
+                    + " files of 10 MB.")
     Path eventLog;
 
     @Option(
             names = "--jfr",
-            description = {
-                "Also send events to the JDK's flight recorder; start it with",
-                "REGENTE_JAVA_OPTS=-XX:StartFlightRecording=filename=node.jfr."
-            })
+            description = "Also send events to the JDK's flight recorder. Start the recorder with"
+                    + " REGENTE_JAVA_OPTS=-XX:StartFlightRecording=filename=node.jfr.")
     boolean jfr;
 
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = {
-                "Also write every event of the election, with its effects, to this file, in at most 3 files of",
-                "20 MB; regente sim view shows those of all nodes together."
-            })
+            description = "Also write a detailed trace of the election to this file, rotated over at most 3 files"
+                    + " of 20 MB. Use regente sim view to see the traces of all nodes together.")
     Path trace;
 
     @Option(

@@ -38,8 +38,8 @@ import picocli.CommandLine.Spec;
         sortOptions = false,
         modelTransformer = RunCommand.LongerDefaultLease.class,
         description = {
-            "Runs a program on one of several machines: on the node that leads. Start the same command on all.",
-            "The program finds its fencing token in REGENTE_TOKEN. Before the lease ends it gets SIGTERM, then SIGKILL."
+            "Runs a program on one of several machines: on the node that leads. Start the same command on each machine.",
+            "The program finds its fencing token in REGENTE_TOKEN. It gets SIGTERM, then SIGKILL, before the lease ends."
         },
         footer = {
             "",
@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "In each pod of a Deployment, or on any machines that share a database:",
             "  regente run --cluster worker --kubernetes -- python3 worker.py",
             "  regente run --cluster worker --database jdbc:postgresql://db/orders?user=orders -- python3 worker.py",
-            "Exit codes: the program's own if it exits by itself (its 2 becomes 1); 1 the node has failed, or cannot",
+            "Exit codes: the program's own if it exits by itself (2 is reported as 1); 1 the node has failed, or cannot",
             "start at this moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
         })
 public final class RunCommand implements Callable<Integer> {
@@ -68,7 +68,7 @@ public final class RunCommand implements Callable<Integer> {
             paramLabel = "TIME",
             defaultValue = "2s",
             converter = DurationConverter.class,
-            description = "How long the program has between SIGTERM and SIGKILL (2s).")
+            description = "How long the program has between SIGTERM and SIGKILL (default: 2s).")
     Duration grace;
 
     @Mixin
@@ -89,7 +89,8 @@ public final class RunCommand implements Callable<Integer> {
                     .addOption(lease.toBuilder()
                             .defaultValue("5s")
                             .description(
-                                    "After a failure of the leader, no other node starts the program for this long (5s).")
+                                    "The duration of the leader's lease. After the leader fails, no other node starts"
+                                            + " the program for this long (default: 5s).")
                             .build());
         }
     }

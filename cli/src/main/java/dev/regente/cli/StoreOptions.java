@@ -14,18 +14,17 @@ import picocli.CommandLine.Option;
 final class StoreOptions {
     @Option(
             names = "--kubernetes",
-            description =
-                    "Elect on Kubernetes Leases, with KUBECONFIG or the service account of this pod. Needs no --id,"
-                            + " --peers or --data. Give each application of a namespace its own --cluster. The default of"
-                            + " --lease is then 15s.")
+            description = "Elect the leader through Kubernetes Leases, using KUBECONFIG or this pod's service"
+                    + " account. Needs no --id, --peers or --data. Applications in the same namespace need"
+                    + " different --cluster names. With this option, the default of --lease is 15s.")
     private boolean kubernetes;
 
     @Option(
             names = "--database",
             paramLabel = "URL",
-            description =
-                    "Elect in this database, such as jdbc:postgresql://db/orders?user=orders. Needs no --id, --peers"
-                            + " or --data. Give each application of a database its own --cluster.")
+            description = "Elect the leader through the database at this JDBC URL, such as"
+                    + " jdbc:postgresql://db/orders?user=orders. Needs no --id, --peers or --data. Applications"
+                    + " that share a database need different --cluster names.")
     private String database;
 
     @Option(

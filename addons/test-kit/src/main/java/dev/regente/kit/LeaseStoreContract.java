@@ -192,7 +192,7 @@ public abstract class LeaseStoreContract {
         delete(cluster, ELECTION);
         LeaseRecord renewal = new LeaseRecord(held.token(), held.holder(), held.identity(), held.version() + 1);
         LeaseRecord again = holder.compareAndSet(ELECTION, held, renewal);
-        assertEquals(0, again.holder(), "a late write must not bring the record back");
+        assertEquals(0, again.holder(), "a late write by the former holder must not restore its deleted lease");
         assertNotEquals(
                 unknown,
                 again,

@@ -49,7 +49,7 @@ record ServerSystem(
 
     @Override
     public String description() {
-        return "the election library with a server of your own beside it";
+        return "the election library together with your own server";
     }
 
     @Override

@@ -47,7 +47,7 @@ final class AutoDemo {
         if (!watch.isInSyncWith(principal)) {
             throw new IOException(
                     nodes.areAllRunning()
-                            ? "the cluster did not agree on node " + principal + " within " + TIMEOUT.toSeconds()
+                            ? "the cluster did not agree on node " + principal + " as its coordinator within " + TIMEOUT.toSeconds()
                                     + " s: " + watch.views()
                             : "a node exited while the cluster was starting");
         }

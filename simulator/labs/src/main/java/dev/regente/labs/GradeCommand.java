@@ -72,7 +72,8 @@ final class GradeCommand extends LabCommand.Base {
     @Option(
             names = "--out-of",
             paramLabel = "POINTS",
-            description = "The maximum grade in the sheet. Default: what the sheet says, else the lab's points.")
+            description = "The maximum grade, to which points are scaled in the --sheet file (default: the maximum"
+                    + " stated in that file, otherwise the lab's total points).")
     private String outOf;
 
     @Option(

@@ -44,12 +44,12 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "node",
         header = "Runs your solution as a real node over TCP.",
-        description = "Runs the class of a project as a node over TCP, and prints who leads.",
+        description = "Runs your solution as a real node over TCP, and prints which node leads.",
         footer = {
             "",
             "On one machine: regente lab node --id 1, and --id 2 and --id 3 in two more terminals.",
             "On several: make a key with regente key FILE, and give all nodes the same --peers and --key.",
-            "In the lab named log, each line that you type on the leader is sent as a sale."
+            "In the lab 'log', each line that you type in the leader's terminal is submitted as a sale."
         })
 final class NodeCommand extends LabCommand.Base {
     private static final int MAX_NODES = 64;

@@ -115,7 +115,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--tls",
             paramLabel = "FILE",
-            description = "Certificate and key (PKCS#12), to serve other machines; password in REGENTE_TLS_PASSWORD.")
+            description = "A PKCS#12 file with the server's certificate and key, required for clients on other"
+                    + " machines. Its password is read from REGENTE_TLS_PASSWORD.")
     private Path tls;
 
     @Option(
@@ -151,7 +152,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             names = "--zone",
             paramLabel = "ZONE",
             defaultValue = "America/Sao_Paulo",
-            description = "The time zone of dates and days (default: ${DEFAULT-VALUE}).")
+            description = "The time zone that determines the current date (default: ${DEFAULT-VALUE}).")
     private ZoneId zone;
 
     @Option(
