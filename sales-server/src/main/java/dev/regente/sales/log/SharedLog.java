@@ -161,10 +161,11 @@ public final class SharedLog extends NodeLog {
             if (!refusal.equals(lastRefusal)) {
                 lastRefusal = refusal;
                 LOG.warn(
-                        "{} was elected, but cannot register its token in the shared database and keeps"
-                                + " retrying. Token {}",
+                        "{} was elected, but accepts no sales until it can register its fencing token {} in the"
+                                + " shared database. It keeps retrying. Reason: {}",
                         self,
-                        refusal);
+                        token,
+                        e.getMessage());
             }
             refusals = e.isStaleToken() ? refusals + 1 : 0;
             if (refusals >= MAX_REFUSALS) {

@@ -46,7 +46,7 @@ final class HttpOptions {
     @Option(
             names = "--https-password",
             paramLabel = "FILE",
-            description = "The file with the password of --https-cert, if that is PKCS #12.")
+            description = "The file with the password of --https-cert, if that is a PKCS #12 file.")
     private Path httpsPassword;
 
     @Option(
@@ -64,8 +64,9 @@ final class HttpOptions {
             paramLabel = "RATE",
             defaultValue = "20000/s",
             description = {
-                "The rate limit per session, such as 20/s or 300/m, or off. Append :BURST to set the"
-                        + " burst size, which is otherwise twice the number.",
+                "The request rate limit per session, such as 20/s or 300/m, or off. Append :BURST to set how"
+                        + " many requests are allowed at once; the default burst is twice the number before"
+                        + " the slash.",
                 "Default: ${DEFAULT-VALUE}."
             })
     private String limitSession;

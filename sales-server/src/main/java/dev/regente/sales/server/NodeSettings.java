@@ -103,15 +103,15 @@ public final class NodeSettings {
 
     @Option(
             names = "--demo-controls",
-            description = "Let the cluster page pause, kill and restart nodes. For demonstrations.")
+            description = "Allow the cluster web page to pause, kill and restart nodes. For demonstrations only.")
     boolean demoControls;
 
     @Option(
             names = "--demo-address",
             paramLabel = "URL",
             description = {
-                "The local URL of the demo program that started this node. The cluster page gets the"
-                        + " demo client's sales and election replays from it.",
+                "The local URL of the demo program that started this node. The cluster web page"
+                        + " asks that program for the sales of its demo client and for replays of elections.",
                 "Requires --demo-controls."
             })
     URI demoAddress;
@@ -120,8 +120,8 @@ public final class NodeSettings {
             names = "--demo-pages",
             paramLabel = "URL",
             split = ",",
-            description = "The URLs of all nodes of a demonstration, so that their pages may call this node from"
-                    + " the start.")
+            description = "The URLs of all nodes of a demonstration. Web pages from these URLs may call this node,"
+                    + " even before those nodes have connected to this one.")
     List<URI> demoPages = List.of();
 
     @Option(

@@ -145,9 +145,9 @@ final class OperatorLog implements NodeListener {
                     Level.WARN,
                     self,
                     "gets no timely answer from a majority of the nodes (connected to " + connected
-                            + "). Sales wait for a majority, and the node loses leadership if none answers within"
-                            + " --timeout. If this warning repeats while sales succeed, the links are slow: raise"
-                            + " --timeout");
+                            + "). Sales wait for a majority, and the node loses leadership if no majority answers"
+                            + " within --timeout. If this warning repeats while sales succeed, the links are slow:"
+                            + " raise --timeout");
         }
     }
 

@@ -209,7 +209,9 @@ public final class ImportRoutes {
             throw Problem.of(400, "bad-answers", "the parameter answers is not JSON");
         } catch (IllegalArgumentException e) {
             throw Problem.of(
-                    400, "bad-answers", "the parameter answers must be a JSON array of answers: " + e.getMessage());
+                    400,
+                    "bad-answers",
+                    "the parameter answers must be a JSON array of import options: " + e.getMessage());
         }
     }
 

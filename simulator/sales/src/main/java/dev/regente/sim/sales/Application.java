@@ -79,7 +79,10 @@ abstract class Application implements Kernel<Void> {
         if (next.index() <= applied.index()) {
             return false;
         }
-        Invariant.check(next.index() == applied.index() + 1, "applied-in-order", next + " after " + applied);
+        Invariant.check(
+                next.index() == applied.index() + 1,
+                "applied-in-order",
+                "cannot apply entry " + next.index() + " directly after entry " + applied.index());
         applied = next;
         return true;
     }

@@ -41,11 +41,13 @@ import java.util.function.BooleanSupplier;
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";
 
-    /**
-     * An entry that is known to be committed. {@code by} is the smallest term under which it was committed.
-     * Recorded violations contain the names of this record and its components, so they must not change.
-     */
+    /** An entry that is known to be committed. {@code by} is the smallest term under which it was committed. */
     record Fact(Entry entry, long by) {}
+
+    /** Says which entry is committed at an index, for a violation's message. {@code known} is null if none is. */
+    static String describeCommitted(Fact known) {
+        return known == null ? "no entry is committed there" : "the committed entry there is " + known.entry();
+    }
 
     /** The content of one node's disk. */
     static final class DiskContent {
@@ -161,7 +163,11 @@ final class ReplicaChecker implements Checker {
             disk.pending.add(written);
             Value.Rec rec = (Value.Rec) written.record();
             if (rec.name().equals("truncate") && rec.num("from") <= disk.published) {
-                world.violation("NotTruncated", node, "cuts from " + rec + ", published " + disk.published);
+                world.violation(
+                        "NotTruncated",
+                        node,
+                        "the node truncated its log from index " + rec.num("from")
+                                + ", although it had reported entries up to index " + disk.published + " as committed");
             }
         }
         while (disk.commit < kernel.commit()) {
@@ -185,7 +191,8 @@ final class ReplicaChecker implements Checker {
             } else if (notice instanceof ReplicaNotice.Eligible eligible && eligible.eligible()) {
                 disk.returned = false;
             } else if (notice instanceof ReplicaNotice.Contradicted) {
-                world.violation("NotTruncated", node, "the others lack what it has: " + notice);
+                world.violation(
+                        "NotTruncated", node, "the node has committed entries that other nodes lack: " + notice);
             } else if (notice instanceof ReplicaNotice.Serving) {
                 committed.forEach((index, fact) -> checkNoLoss(node, index, fact, world));
             }
@@ -196,7 +203,11 @@ final class ReplicaChecker implements Checker {
     private void onCommitted(NodeId node, long index, Fact fact, World world) {
         Fact known = committed.get(index);
         if (known != null && !known.entry().equals(fact.entry())) {
-            world.violation("Agreement", node, "entry " + index + " is " + fact.entry() + " and " + known.entry());
+            world.violation(
+                    "Agreement",
+                    node,
+                    "two different entries were committed at index " + index + ": " + fact.entry() + " and "
+                            + known.entry());
         } else if (known == null || fact.by() < known.by()) {
             committed.put(index, fact);
             checkCopies(index, fact, world);
@@ -209,7 +220,10 @@ final class ReplicaChecker implements Checker {
         Value.Bytes payload = fact.entry().payload();
         Long before = fact.entry().isOpening() ? null : indexOf.put(payload, index);
         if (before != null && before != index) {
-            world.violation("NoDouble", node, payload + " is at " + before + " and at " + index);
+            world.violation(
+                    "NoDouble",
+                    node,
+                    "the proposal " + payload + " was committed twice, at indexes " + before + " and " + index);
         }
     }
 
@@ -217,19 +231,31 @@ final class ReplicaChecker implements Checker {
     private void onInstalled(NodeId node, Position position, World world) {
         Fact known = committed.get(position.index());
         if (known == null || known.entry().term() != position.term()) {
-            world.violation("Agreement", node, "takes over a state up to " + position + ", where " + known + " is");
+            world.violation(
+                    "Agreement",
+                    node,
+                    "the node installed a snapshot that ends with an entry of term " + position.term() + " at index "
+                            + position.index() + ", but " + describeCommitted(known));
         }
     }
 
     private void onPublished(NodeId node, DiskContent disk, ReplicaNotice.Committed notice, World world) {
         if (notice.index() != disk.published + 1) {
-            world.violation("InOrder", node, "publishes " + notice.index() + " after " + disk.published);
+            world.violation(
+                    "InOrder",
+                    node,
+                    "the node reported entry " + notice.index() + " as committed directly after entry "
+                            + disk.published);
         }
         disk.published = notice.index();
         Fact known = committed.get(notice.index());
         Entry entry = new Entry(notice.term(), notice.payload());
         if (known == null || !known.entry().equals(entry)) {
-            world.violation("Agreement", node, "publishes " + entry + " at " + notice.index() + ", not " + known);
+            world.violation(
+                    "Agreement",
+                    node,
+                    "the node reported " + entry + " as committed at index " + notice.index() + ", but "
+                            + describeCommitted(known));
         }
         if (notice.ownRequest() != 0) {
             acknowledged.put(notice.ownRequest(), notice.index());
@@ -242,7 +268,10 @@ final class ReplicaChecker implements Checker {
             world.violation(
                     "Linearizable",
                     node,
-                    read + " misses entry " + acknowledgedBefore.get(read.request()) + " acknowledged before");
+                    "read " + read.request() + " was confirmed at index " + read.index()
+                            + " and may miss entries: the node had reported entries up to index " + disk.published
+                            + " as committed, and entry " + acknowledgedBefore.get(read.request())
+                            + " was acknowledged before the read began");
         }
     }
 
@@ -256,7 +285,10 @@ final class ReplicaChecker implements Checker {
                     || (index == log.base().index()
                             && log.base().term() != fact.entry().term())) {
                 world.violation(
-                        "NoLoss", node, "serves term " + kernel.term() + " without entry " + index + " " + fact);
+                        "NoLoss",
+                        node,
+                        "the coordinator of term " + kernel.term() + " accepts requests, but lacks entry " + index
+                                + ", which was committed in term " + fact.by());
             }
         }
     }
@@ -286,7 +318,11 @@ final class ReplicaChecker implements Checker {
             }
         }
         if (votersAreFixed.getAsBoolean() && 2 * count <= world.nodes().size()) {
-            world.violation("Copies", null, "entry " + index + " " + fact + " is durable on " + count + " nodes only");
+            world.violation(
+                    "Copies",
+                    null,
+                    "entry " + index + " was committed in term " + fact.by() + ", but is durable on only " + count
+                            + " of " + world.nodes().size() + " nodes, which is not a majority");
         }
     }
 }

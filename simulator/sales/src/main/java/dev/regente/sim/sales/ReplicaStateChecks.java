@@ -76,15 +76,19 @@ final class ReplicaStateChecks implements StateChecks {
             Value.Rec rec = (Value.Rec) written.record();
             if (rec.name().equals("truncate") && rec.num("from") <= published) {
                 return new BrokenProperty(
-                        "NotTruncated", step.node() + " cuts from " + rec + ", published " + published);
+                        "NotTruncated",
+                        step.node() + " truncated its log from index " + rec.num("from")
+                                + ", although it had reported entries up to index " + published + " as committed");
             }
         }
         for (Notice notice : step.notices()) {
             if (notice instanceof ReplicaNotice.Contradicted) {
-                return new BrokenProperty("NotTruncated", step.node() + ": the others lack what it has: " + notice);
+                return new BrokenProperty(
+                        "NotTruncated", step.node() + " has committed entries that other nodes lack: " + notice);
             }
             if (notice instanceof ReplicaNotice.Committed committed && committed.index() != ++published) {
-                return new BrokenProperty("InOrder", step.node() + " publishes " + committed.index());
+                return new BrokenProperty(
+                        "InOrder", step.node() + " reported entry " + committed.index() + " as committed out of order");
             }
         }
         return null;
@@ -110,7 +114,8 @@ final class ReplicaStateChecks implements StateChecks {
                 if (known == null || !known.entry().equals(entry)) {
                     broken.accept(new BrokenProperty(
                             "Agreement",
-                            step.node() + " publishes " + entry + " at " + published.index() + ", not " + known));
+                            step.node() + " reported " + entry + " as committed at index " + published.index()
+                                    + ", but " + ReplicaChecker.describeCommitted(known)));
                 }
             }
         }
@@ -121,14 +126,19 @@ final class ReplicaStateChecks implements StateChecks {
         Fact known = committed.get(index);
         if (known != null && !known.entry().equals(fact.entry())) {
             broken.accept(new BrokenProperty(
-                    "Agreement", "entry " + index + " is " + fact.entry() + " and " + known.entry()));
+                    "Agreement",
+                    "two different entries were committed at index " + index + ": " + fact.entry() + " and "
+                            + known.entry()));
             return;
         }
         committed.forEach((other, twin) -> {
             if (other != index
                     && !twin.entry().isOpening()
                     && twin.entry().payload().equals(fact.entry().payload())) {
-                broken.accept(new BrokenProperty("NoDouble", twin.entry() + " is at " + other + " and at " + index));
+                broken.accept(new BrokenProperty(
+                        "NoDouble",
+                        "the proposal " + twin.entry().payload() + " was committed twice, at indexes " + other + " and "
+                                + index));
             }
         });
         if (known == null || fact.by() < known.by()) {
@@ -165,13 +175,17 @@ final class ReplicaStateChecks implements StateChecks {
                         node.log().size() >= index && node.log().get(index - 1).equals(fact.entry());
                 if (node.serves() >= fact.by() && !has) {
                     return List.of(new BrokenProperty(
-                            "NoLoss", "a node serves term " + node.serves() + " without entry " + index + ", " + fact));
+                            "NoLoss",
+                            "the coordinator of term " + node.serves() + " accepts requests, but lacks entry " + index
+                                    + ", which was committed in term " + fact.by()));
                 }
                 copies += node.excused() || node.disk().holdsDurably(index, fact) ? 1 : 0;
             }
             if (2 * copies <= facts.size()) {
                 return List.of(new BrokenProperty(
-                        "Copies", "entry " + index + ", " + fact + ", is durable on " + copies + " nodes"));
+                        "Copies",
+                        "entry " + index + " was committed in term " + fact.by() + ", but is durable on only " + copies
+                                + " of " + facts.size() + " nodes, which is not a majority"));
             }
         }
         return List.of();

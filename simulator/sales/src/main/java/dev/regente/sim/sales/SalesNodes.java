@@ -115,8 +115,10 @@ final class SalesNodes extends SalesClusterRun {
             sim.violation(
                     "Agreed",
                     agreed,
-                    "elections name " + agreed + ", " + findServingNodes(sim) + " serve, none of "
-                            + faultFreeRequests.size() + " proposals is acknowledged");
+                    "no proposal was acknowledged within " + AGREED_NANOS / SECOND + " s after the faults ended"
+                            + " (agreed leader: " + (agreed == null ? "none" : agreed.toString())
+                            + "; nodes that accept proposals: " + findServingNodes(sim) + "; proposals sent: "
+                            + faultFreeRequests.size() + ")");
         }
         sim.at(sim.now() + SECOND / 5, this::checkProgress);
     }
@@ -135,7 +137,10 @@ final class SalesNodes extends SalesClusterRun {
                     seen.violation(
                             "Converged",
                             node,
-                            "applied " + applied + " of " + settled + " that stood a second before the end");
+                            settled == 0
+                                    ? "no log entry was committed until one second before the end of the run"
+                                    : "the node applied only " + applied + " of the " + settled
+                                            + " log entries that were committed one second before the end of the run");
                 }
             }
         }

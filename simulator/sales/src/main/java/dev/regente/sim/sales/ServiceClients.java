@@ -308,7 +308,10 @@ final class ServiceClients implements Checker {
             world.violation("Linearizable", null, String.join("\n", judgement.faults()));
         } else if (!audited) {
             world.violation(
-                    "Audited", null, "the auditor had no answer to everything within " + AUDIT_BEFORE_END + " ns");
+                    "Audited",
+                    null,
+                    "after the faults ended, a client tried to read every sale again, but did not get all answers"
+                            + " within " + AUDIT_BEFORE_END / SECOND + " s");
         }
     }
 }

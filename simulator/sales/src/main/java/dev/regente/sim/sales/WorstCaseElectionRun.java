@@ -118,7 +118,11 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         @Override
         public void atEnd(World seen) {
             if (lastRequest == 0 || !checker.acknowledged().containsKey(lastRequest)) {
-                seen.violation("Progress", null, "the proposal of the calm, " + lastRequest + ", is not acknowledged");
+                seen.violation(
+                        "Progress",
+                        null,
+                        "the proposal sent after the faults ended (request " + lastRequest
+                                + ") was never acknowledged");
             }
             for (NodeId node : seen.nodes()) {
                 long published = seen.kernel(node, PART, ReplicaKernel.class).published();
@@ -129,7 +133,9 @@ final class WorstCaseElectionRun implements Program, SystemRun {
                     seen.violation(
                             "Converged",
                             node,
-                            "applied " + applied + ", published " + published + " of " + checker.lastCommitted());
+                            "at the end of the run " + checker.lastCommitted()
+                                    + " log entries are committed, but the node has reported " + published
+                                    + " as committed and applied " + applied);
                 }
             }
         }

@@ -193,15 +193,18 @@ public final class SalesHistory {
             boolean violated = result.outcome() == Outcome.VIOLATED;
             worst = violated || worst == Outcome.VIOLATED ? Outcome.VIOLATED : Outcome.UNKNOWN;
             StringBuilder line = new StringBuilder(what)
-                    .append(violated ? ": no order explains the answers" : ": not decided within the budget")
-                    .append("; the longest ends at ")
+                    .append(
+                            violated
+                                    ? ": no sequential order of the requests explains the answers"
+                                    : ": linearizability was not decided within the budget of search steps")
+                    .append("; the longest valid order leads to the state ")
                     .append(result.state())
-                    .append(" before");
+                    .append("; requests that had to come next:");
             result.stuck().stream()
                     .limit(MAX_NAMED)
                     .forEach(call -> line.append(" <").append(call.what()).append('>'));
             if (!calls.isEmpty()) {
-                line.append("; all requests for it:");
+                line.append("; all requests for this sale:");
                 calls.stream()
                         .limit(MAX_NAMED)
                         .forEach(call -> line.append(" <").append(call).append('>'));
