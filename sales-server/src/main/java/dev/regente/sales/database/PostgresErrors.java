@@ -68,7 +68,7 @@ final class PostgresErrors {
         };
     }
 
-    /** Returns the first line of the innermost message. */
+    /** Returns the first line of the message of the root cause. */
     static String describeReason(Throwable failure) {
         Throwable last = streamCauses(failure).reduce((outer, inner) -> inner).orElseThrow();
         return String.valueOf(last.getMessage()).lines().findFirst().orElse("no reason given");

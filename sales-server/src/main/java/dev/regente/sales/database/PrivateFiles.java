@@ -29,8 +29,9 @@ public final class PrivateFiles {
     }
 
     /**
-     * Makes the owner of the parent directory the owner of a file. Otherwise the node's user could not open a file that
-     * an administrator wrote. Does not follow symbolic links, which that user may have created.
+     * Changes the owner of {@code file} to the owner of its parent directory. Otherwise the account that runs the
+     * server could not open a file that an administrator wrote. Does not follow symbolic links, because that less
+     * privileged account may have created them.
      */
     public static void giveToOwnerOfDirectory(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());

@@ -38,13 +38,16 @@ final class RunningTotals {
     /** The length of the month prefix of an ISO date, such as {@code 2023-05}. */
     private static final int MONTH_LENGTH = 7;
 
-    /** The order of the table's key, in which all nodes write the rows. */
+    /** The order of the primary key of the table {@code totals}. All nodes write the rows in this order. */
     private static final Comparator<Key> ORDER =
             Comparator.comparing(Key::kind).thenComparing(Key::span).thenComparing(Key::id);
 
     private record Key(String kind, String span, String id) {}
 
-    /** An inclusive range of days or months. {@code kind} is the value of that column in the table {@code totals}. */
+    /**
+     * An inclusive range of days or months. {@code kind} is the value of the column {@code kind} in the table
+     * {@code totals}.
+     */
     record SpanRange(String kind, String from, String to) {}
 
     /** The number and sum, in cents, that the transaction adds to each day. */

@@ -22,7 +22,7 @@ public record SaleFilter(
     /** The position of a sale in the list. */
     public record Cursor(LocalDate date, long seq) {}
 
-    /** Returns the same filter for the page after this sale. */
+    /** Returns a copy of this filter that selects the page after the sale {@code last}. */
     public SaleFilter forPageAfter(SalesView.ListedSale last) {
         Cursor place = new Cursor(last.sale().date(), last.seq());
         return new SaleFilter(period, seller, store, chain, voided, Optional.of(place));

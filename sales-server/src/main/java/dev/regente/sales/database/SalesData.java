@@ -17,7 +17,7 @@ public interface SalesData extends AutoCloseable {
      */
     record Login(User user, long expiresMillis) {}
 
-    /** Returns the session with this token hash, expired or not. Every request calls this first. */
+    /** Returns the session with the given token hash, even if it has expired. Requests are authenticated this way. */
     default Optional<Login> findLogin(Value.Bytes tokenHash) {
         return read(view -> view.findLogin(tokenHash));
     }

@@ -237,8 +237,9 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Makes the applied entries survive a power failure. Thread-safe; blocks neither writer nor readers. Syncs only the
-     * write-ahead log, as a checkpoint makes pages durable in the database file before they leave that log.
+     * Makes the applied entries survive a power failure. Thread-safe; blocks neither writer nor readers. It is enough
+     * to sync SQLite's write-ahead log, because SQLite syncs pages to the database file before it removes them from
+     * that log.
      *
      * @return the applied index that is durable now: the replicated log may be truncated up to it
      */

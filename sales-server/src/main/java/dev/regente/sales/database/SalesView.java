@@ -208,8 +208,8 @@ public class SalesView {
     }
 
     /**
-     * Returns the first sales of an import that were voided by {@code voided}, or the first valid sales if
-     * {@code voided} is empty.
+     * Returns up to {@code limit} sales of an import whose voiding (user, reason and time) equals {@code voided}. If
+     * {@code voided} is empty, returns sales that are not voided.
      */
     public List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit) {
         List<Sale> found = new ArrayList<>();
@@ -325,8 +325,9 @@ public class SalesView {
     }
 
     /**
-     * Adds up the running totals of a period. To avoid a table scan, the query joins with the totals of the whole
-     * business, which have a row for every day and month with sales.
+     * Adds up the running totals of a period. Running totals are precomputed sums per day and month. To avoid a table
+     * scan, the query finds the days and months through the totals of the whole business, which have a row for every
+     * day and month with sales.
      */
     private Total sum(String kind, Period period, String condition, String id) {
         long count = 0;
@@ -385,7 +386,10 @@ public class SalesView {
                 column + ", " + column, "WHERE " + column + " IS NOT NULL", scope, id, period, " LIMIT " + limit);
     }
 
-    /** Ranks by reading each sale of the period: there are no running totals for two fields at once. */
+    /**
+     * Builds a ranking by reading every sale of the period. This is needed when the precomputed totals do not cover the
+     * combination of filter and grouping, such as the sellers of one store.
+     */
     private List<RankingRow> rankSales(
             String columns, String where, Scope scope, String id, Period period, String limit) {
         List<Object> values =

@@ -35,8 +35,8 @@ final class SharedConnections {
     private final boolean pooler;
     /**
      * The setting that makes the server cancel a statement shortly before the socket timeout. The socket timeout alone
-     * would leave the session waiting on the server. The setting does not cancel a commit, which would then succeed
-     * without its synchronous standby.
+     * would leave the session waiting on the server. The setting does not apply to commits. That matters because a
+     * cancelled commit would succeed without waiting for the synchronous standby.
      */
     private final String statementTimeout;
 
@@ -106,7 +106,8 @@ final class SharedConnections {
     }
 
     /**
-     * Returns whether the URL leads to a connection pooler: statements then run in another session than the login did.
+     * Returns whether {@code connection} goes through a connection pooler such as PgBouncer. A pooler is recognized
+     * because the process id reported at login differs from that of the process that runs statements.
      */
     private static boolean isPooler(Connection connection) throws SQLException {
         int loginPid = connection.unwrap(PGConnection.class).getBackendPID();
@@ -121,8 +122,8 @@ final class SharedConnections {
     }
 
     /**
-     * Returns the pool for writes. Its timeouts are set before the fencing guard's first statement, which may wait for
-     * a lock.
+     * Returns the pool for writes. Timeouts are set as soon as a connection is borrowed, because the first statement of
+     * every write checks the fencing token and may wait for a lock.
      */
     HikariDataSource newWritePool() {
         HikariConfig config = createSingleConnectionSettings("sales-writing");

@@ -191,7 +191,7 @@ public final class SharedDatabase implements SalesData {
     }
 
     private static List<Decision> applyCommands(Connection connection, List<Value.Bytes> payloads) {
-        // The statements are not closed here, because the connection belongs to the fencing guard.
+        // The statements are not closed here, because that would close the connection, which JdbcGuard owns.
         Statements statements = new Statements(connection);
         long index = Long.parseLong(statements
                 .queryFirst("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))

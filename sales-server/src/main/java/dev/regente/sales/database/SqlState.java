@@ -149,8 +149,8 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     /**
-     * Adds a new sale to the running totals, and writes its optional fields. They need a second statement, because few
-     * sales have them and imports without them should stay fast.
+     * Adds a new sale to the running totals, and writes its optional fields. The optional fields are written by a
+     * separate statement, because few sales have them and the common insert should stay fast.
      */
     private void afterInsert(Sale sale) {
         totals.add(sale, 1);
@@ -220,7 +220,8 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     /**
-     * Records the newest sales as a range of sequence numbers. They are consecutive because there is only one writer.
+     * Assigns the most recently added sales to the import {@code id}, by storing the range of their sequence numbers.
+     * No other sale can lie in that range, because there is only one writer.
      */
     @Override
     public void addToImport(String id, int sales, long cents) {

@@ -112,7 +112,7 @@ public final class StateCopy {
         return withCopy(copy, "read", reading -> reading.readMeta("members").orElse(""));
     }
 
-    /** Records the cluster membership in a backup. An empty text deletes the record. */
+    /** Records the cluster membership in a backup. An empty {@code note} deletes the recorded membership. */
     public static void writeMembers(Path copy, String note) {
         withCopy(copy, "record the cluster membership in", writing -> {
             writing.run("DELETE FROM meta WHERE name = 'members'");
@@ -126,8 +126,8 @@ public final class StateCopy {
     }
 
     /**
-     * Makes {@code node} the owner of a copy, so that it can {@linkplain SalesDatabase#install install} the copy. The
-     * copy is durable on return.
+     * Makes {@code node} the owner of a copy, so that the node can {@linkplain SalesDatabase#install install} the copy.
+     * The copy is durable on return.
      */
     public static Position assignToNode(Path copy, String node) {
         SQLiteConfig config = new SQLiteConfig();

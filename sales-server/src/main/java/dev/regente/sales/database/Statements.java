@@ -72,12 +72,12 @@ final class Statements implements AutoCloseable {
         return queryFirst(sql, row -> Boolean.TRUE, values).isPresent();
     }
 
-    /** Returns the number that a query finds; 0 if there is none. */
+    /** Returns the first column of the query's first row as a number, or 0 if there is no row. */
     long queryNumber(String sql, Object... values) {
         return queryFirst(sql, row -> row.getLong(1), values).orElse(0L);
     }
 
-    /** Returns the index of the last log entry in the state. */
+    /** Returns the index of the last log entry that was applied to the database. */
     long readAppliedIndex() {
         return readMeta("applied")
                 .map(Long::parseLong)

@@ -6,9 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command in the log. It carries every input that its result depends on, apart from the state left by earlier
- * entries. The coordinator therefore reads its clock, computes hashes and draws random tokens before it proposes a
- * command. {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, for the audit trail.
+ * A command in the replicated log of the sales system. It carries every input that its result depends on, apart from
+ * the state left by earlier entries. The coordinator therefore reads its clock, computes hashes and draws random tokens
+ * before it proposes a command. {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, for
+ * the audit trail.
  */
 public sealed interface Command {
 
@@ -111,7 +112,7 @@ public sealed interface Command {
     /** Voids up to {@link SalesImports#STEP} further sales of an import. */
     record VoidImport(String source, Sale.Voiding by) implements Command {}
 
-    /** Restores the next sales of a voided import. */
+    /** Restores up to {@link SalesImports#STEP} further sales of a voided import. */
     record RestoreImport(String source, Sale.Voiding by) implements Command {}
 
     record AddChain(Chain chain, Cpf by, long atMillis) implements Command {}

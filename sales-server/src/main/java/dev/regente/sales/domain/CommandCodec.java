@@ -9,12 +9,12 @@ import java.util.function.Function;
 
 /** Encodes commands for the log, each as a {@link Value} record with a format version, which is called its layout. */
 public final class CommandCodec {
-    /** The layout of version 0.1 of the program. Old layouts remain readable forever. */
+    /** The layout that release 0.1 writes. Old layouts remain readable forever. */
     public static final long VERSION = 1;
 
     /**
-     * The layout with {@link Sale.Details} and imports that can be voided. Release 0.1 cannot read it, so nothing is
-     * written in it until every voter has reported that it can. The same holds for each later layout.
+     * The layout with {@link Sale.Details} and imports that can be voided. Release 0.1 cannot read this layout, so it
+     * is not used until every voting node has reported support for it. The same holds for each later layout.
      */
     public static final long RETURNS = 2;
 

@@ -2,7 +2,7 @@ package dev.regente.sales.domain;
 
 /**
  * A Brazilian taxpayer number: eleven digits. The check digits are not verified here, because widely used sample
- * numbers have wrong ones; a server can require valid ones with {@link #hasValidCheckDigits}.
+ * numbers have wrong check digits; a server can verify them with {@link #hasValidCheckDigits}.
  *
  * @param digits exactly eleven ASCII digits
  */

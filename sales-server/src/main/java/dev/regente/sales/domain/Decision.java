@@ -37,7 +37,7 @@ public sealed interface Decision {
     /**
      * No sale of the batch is recorded.
      *
-     * @param faults the sales that cannot be recorded; only the first ones if there are many
+     * @param faults the reason for each sale that cannot be recorded; a long list is truncated
      */
     record BatchDeclined(List<Fault> faults) implements Decision {
         public BatchDeclined {

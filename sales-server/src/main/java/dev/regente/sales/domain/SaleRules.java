@@ -32,8 +32,8 @@ record SaleRules(SalesState state) {
     }
 
     /**
-     * Checks a return against its sale. Batches skip this check, because they may come from another system and refer to
-     * sales that are unknown here.
+     * Checks that a return of goods refers to an existing sale, and does not exceed the amount not yet refunded.
+     * Batches skip this check, because they may come from another system and refer to sales that are unknown here.
      */
     private Optional<Declined> checkReturn(Sale sale) {
         String original = sale.details().original();

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of {@link SalesMachine}, the result of all earlier entries. Only the machine changes it, on one thread.
- * {@code put} replaces an object with the same key.
+ * The state of {@link SalesMachine}, which results from all log entries applied so far. Only the machine changes it, on
+ * one thread. {@code put} replaces an object with the same key.
  */
 public interface SalesState {
     Optional<User> findUser(Cpf cpf);
@@ -72,7 +72,7 @@ public interface SalesState {
     /** Marks a voided sale as valid. */
     void markValid(Sale sale);
 
-    /** Returns the sum of the valid returns of this sale, in cents. */
+    /** Returns the amount refunded for returned goods of the given sale, in cents. Voided returns do not count. */
     long sumReturns(String sale);
 
     Optional<Import> findImport(String id);
@@ -90,7 +90,7 @@ public interface SalesState {
     /**
      * Returns the first sales of an import that have the given void status, in log order.
      *
-     * @param voided the voiding to match; empty for valid sales
+     * @param voided the user, reason and time with which the sales were voided; empty for sales that are not voided
      * @param limit the maximum number of sales
      */
     List<Sale> listImportSales(String id, Optional<Sale.Voiding> voided, int limit);

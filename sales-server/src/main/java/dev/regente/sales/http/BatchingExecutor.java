@@ -8,8 +8,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Runs non-blocking tasks on a thread pool, and wakes one thread for every eight tasks. Sales are acknowledged in
- * groups, and waking a thread for each response would cost as much as the response. Thread-safe.
+ * Runs non-blocking tasks on a thread pool, and wakes one thread for every eight tasks. The server sends many HTTP
+ * responses at once when a group of sales is committed, and waking a thread for each response would cost as much as
+ * sending it. Thread-safe.
  */
 final class BatchingExecutor implements Executor {
     private static final QueuedLog LOG = QueuedLog.of(BatchingExecutor.class);
@@ -43,7 +44,7 @@ final class BatchingExecutor implements Executor {
             try {
                 task.run();
             } catch (RuntimeException | Error e) {
-                // Otherwise later tasks would wait for a thread that has ended.
+                // Catch everything, because the queued tasks would never run if this thread ended.
                 LOG.error("Unexpected error while answering a request. This is a bug; please report it", e);
             } finally {
                 unfinished.decrementAndGet();

@@ -28,9 +28,9 @@ import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
 /**
- * Handles every request: applies the filter, reads the body, then runs the route. Routes that never block ("quick"
- * routes) run on the thread that reads requests, so that health checks and sales never queue; all others run on
- * {@code workers}. Errors are sent to the client as a {@link Problem}.
+ * Handles every HTTP request: applies a filter that may reject the request, reads the body, and then runs the matching
+ * route. Routes that never block ("quick" routes) run on the thread that reads requests, so that health checks and
+ * sales never queue; all others run on a pool of worker threads. Errors are sent to the client as a {@link Problem}.
  */
 final class RequestHandler extends Handler.Abstract.NonBlocking {
     private static final QueuedLog LOG = QueuedLog.of(RequestHandler.class);
@@ -258,7 +258,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 }
             });
         } catch (RuntimeException | StackOverflowError e) {
-            // Bad input can cause either of these, and must fail only its own request. Other errors exit the process.
+            // Bad input can cause an exception or a stack overflow, and must fail only this request. Other errors exit
+            // the process.
             sendProblem(exchange, e);
         }
     }

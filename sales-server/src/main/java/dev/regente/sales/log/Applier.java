@@ -21,8 +21,8 @@ import java.util.function.Consumer;
 /**
  * Applies committed log entries to the node's database on a dedicated thread. Entries are batched into one transaction
  * for up to 50 ms, because many small transactions cost several times as much. A transaction commits earlier if a
- * caller's response depends on it, or if an action is queued behind its entries. On a follower no caller waits, so the
- * thread wakes only every 50 ms.
+ * caller's response depends on it, or if an action is queued behind its entries. On a follower no client request waits
+ * for an entry, so the thread wakes only every 50 ms.
  *
  * <p>While another program locks the database, the applier retries. That is safe because applying an entry is
  * deterministic. On any other failure it stops permanently and reports the reason, because a node must not keep serving
@@ -52,7 +52,7 @@ final class Applier {
     private final Consumer<String> onLocked;
     private final Consumer<String> onFailure;
 
-    /** The queue needs no bound, because the replica's log keeps the same entries in memory anyway. */
+    /** The queue needs no bound, because the replicated log keeps the same entries in memory anyway. */
     private final Queue<Step> queue = new ConcurrentLinkedQueue<>();
 
     /** Whether a caller waits for a step in the queue. */
@@ -110,8 +110,8 @@ final class Applier {
     }
 
     /**
-     * Queues an entry. Must always be called from the same thread. {@code request} is 0 unless a caller on this node
-     * waits for the entry.
+     * Queues an entry. Must always be called from the same thread. {@code request} is the number of the request on this
+     * node that waits for the entry's outcome, or 0 if there is no such request.
      */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     void submit(SalesDatabase.CommittedEntry entry, long request) {

@@ -136,8 +136,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     }
 
     /**
-     * Lists the fields of this kernel's state. Depending on the mode of {@code fields}, it either saves or restores
-     * them.
+     * Saves or restores the fields of this kernel's state, depending on the mode of {@code fields}.
      */
     private void saveOrRestoreFields(StateFields fields) {
         fields.nodes("connected", connected);

@@ -3,7 +3,10 @@ package dev.regente.sales.log;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 
-/** An event that a {@link ContactKernel} publishes on its own node. */
+/**
+ * An event that a {@link ContactKernel}, which exchanges status messages with the other nodes, reports to the sales
+ * server on its own node.
+ */
 public sealed interface ContactNotice extends Notice {
 
     /** The connection to a peer was opened or closed. */

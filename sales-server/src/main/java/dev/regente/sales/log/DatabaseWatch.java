@@ -16,8 +16,8 @@ import java.util.function.Supplier;
  * coordinator keeps its leadership. That avoids pointless failovers, and lets it continue as soon as the database is
  * back.
  *
- * <p>The checks run on a dedicated thread. Safety does not depend on them, because the fencing token decides who may
- * write.
+ * <p>The checks run on a dedicated thread. Safety does not depend on them, because the database itself rejects writes
+ * that carry an outdated fencing token.
  */
 final class DatabaseWatch implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(DatabaseWatch.class).onAllThreads();

@@ -23,7 +23,10 @@ final class Freshness {
 
     private volatile OptionalLong freshAtNanos = OptionalLong.empty();
     private volatile long heardAtNanos;
-    /** Whether this process still lacks entries that were already committed when it first heard from a coordinator. */
+    /**
+     * Whether this node still lacks entries that were already committed when it first heard from a coordinator after
+     * starting.
+     */
     private volatile boolean catchingUp;
 
     private ReplicaNotice.LeaderHeard notYetApplied;

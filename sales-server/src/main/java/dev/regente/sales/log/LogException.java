@@ -1,8 +1,8 @@
 package dev.regente.sales.log;
 
 /**
- * Thrown when the log did not complete an operation. {@link #isCertainlyNotDone} says whether it is certain that the
- * operation had no effect.
+ * Thrown when the {@link SalesLog} did not complete an operation. {@link #isCertainlyNotDone} says whether it is
+ * certain that the operation had no effect.
  */
 public final class LogException extends RuntimeException {
     private final boolean surelyNotDone;

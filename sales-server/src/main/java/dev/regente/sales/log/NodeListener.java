@@ -7,14 +7,14 @@ public interface NodeListener {
     /**
      * Called when this node starts to accept requests as the coordinator.
      *
-     * @param applied the last log index in its database
+     * @param applied the index of the last log entry applied to this node's database
      */
     void onServingStarted(long token, long applied);
 
-    /** Called when this node stops serving under this token, or fails to start serving. */
+    /** Called when this node stops accepting requests under the fencing token {@code token}, or fails to start. */
     void onServingEnded(long token, String reason);
 
-    /** Called when the state of this node's log starts or stops preventing it from leading. */
+    /** Called when this node becomes eligible or ineligible for leadership because of the state of its log. */
     void onEligibilityChanged(boolean eligible, String reason);
 
     /** Called when the connection to a peer is opened or closed. */

@@ -31,9 +31,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The base class of both kinds of {@link SalesLog}. It connects the log to the election, and keeps what the nodes
- * report to each other: their HTTP addresses, their last log indexes, and why they cannot lead. Call {@link #attachTo},
- * {@link #connectToElection}, {@link #onElectionStarted} and {@link #close} in that order.
+ * The base class of the two implementations of {@link SalesLog}, {@link ReplicatedLog} and {@link SharedLog}. It
+ * connects the log to the election, and keeps what the nodes report to each other: their HTTP addresses, their last log
+ * indexes, and why they cannot lead. Call {@link #attachTo}, {@link #connectToElection}, {@link #onElectionStarted} and
+ * {@link #close} in that order.
  */
 public abstract class NodeLog implements SalesLog, AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(NodeLog.class).onAllThreads();
@@ -65,7 +66,8 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     }
 
     /**
-     * Attaches the kernels of this log to an election that is being built.
+     * Attaches this log's kernels (state machines that run on the election's event loop) to an election that is being
+     * built.
      *
      * @param ownHttp this node's advertised HTTP address
      */
@@ -78,7 +80,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         return builder.attach(contact);
     }
 
-    /** Sets the election. Until then there is no leader, and all requests are refused. */
+    /** Gives this log its election. Before this call the log knows no leader, and refuses all requests. */
     public void connectToElection(Election running) {
         election = running;
     }
@@ -208,7 +210,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
 
     // ---- status
 
-    /** Returns the token under which this node serves; 0 if it does not. */
+    /** Returns the fencing token under which this node accepts requests as the coordinator, or 0 if it accepts none. */
     abstract long servingToken();
 
     /** Returns the age of this node's data; empty if unknown. */

@@ -17,8 +17,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends proposals and reads to the replica, and tracks them until they are answered. Entries proposed while the replica
- * is busy are batched into one write and one message per follower, without any added delay.
+ * Sends proposed log entries and read requests to this node's replica of the log, and tracks them until they are
+ * answered. Entries proposed while the replica is busy are batched into one write and one message per follower, without
+ * any added delay.
  *
  * <p>Thread-safe. As long as {@link #failExpiredRequests} is called regularly, every future completes in bounded time,
  * or fails with a {@link LogException}. Dependent stages run on the thread that completes the future.
@@ -36,7 +37,7 @@ public final class ReplicaRequests<T> {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, PendingRequest<T>> waiting = new ConcurrentHashMap<>();
     private final Queue<ReplicaAsk.Propose> proposed = new ConcurrentLinkedQueue<>();
-    /** Whether a request to collect the queued proposals is already waiting on the replica's event loop. */
+    /** Whether a call of {@link #drainProposals} is already scheduled on the replica's event loop. */
     private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
     /**
@@ -107,8 +108,8 @@ public final class ReplicaRequests<T> {
      * Fails a request, unless it has already completed.
      *
      * @param surelyNotDone whether the request is known to have had no effect
-     * @param notDone the failure to report. If a proposal may still be committed, only its message is used, with an
-     *     unknown outcome
+     * @param notDone the failure to report. If the request is a proposal that may still be committed, the request
+     *     instead fails with an unknown outcome and the message of {@code notDone}
      */
     public void fail(long request, boolean surelyNotDone, LogException notDone) {
         PendingRequest<T> known = waiting.remove(request);

@@ -23,8 +23,8 @@ public final class ReplicaWiring {
     private ReplicaWiring() {}
 
     /**
-     * Creates the attachment that runs a replica next to an election. The election must be built with {@code
-     * asksBeforeHandOff}.
+     * Creates the attachment that runs a replica next to an election. The election must be built with
+     * {@code asksBeforeHandOff}, so that the replica can prepare each leadership transfer.
      */
     public static Attachment<ReplicaMessage> attachment(ReplicaKernel replica) {
         return Attachment.of("replica", replica, new ReplicaCodec())

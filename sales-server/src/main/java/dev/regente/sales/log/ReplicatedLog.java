@@ -52,7 +52,10 @@ public class ReplicatedLog extends NodeLog {
     private static final int KEPT_HEAP_DIVISOR = 4;
     /** The largest backlog of unapplied entries with which a node may take over leadership: a few thousand sales. */
     private static final long MAX_BACKLOG_BYTES = 1024 * 1024;
-    /** The replica's reasons for refusals that mean that leadership is moving, or has moved, to another node. */
+    /**
+     * The reason codes with which the replica refuses a request because leadership is moving, or has moved, to another
+     * node.
+     */
     private static final Set<String> LEAD_MOVING = Set.of("not-serving", "handing-off", "lead-ended");
 
     /**
@@ -89,12 +92,12 @@ public class ReplicatedLog extends NodeLog {
     private long entriesSinceCompaction;
     private volatile long lastIndex;
     private long reportedIndex;
-    /** The token under which this node serves; 0 if it does not. */
+    /** The fencing token under which this node accepts requests as the coordinator, or 0 if it accepts none. */
     private volatile long token;
 
     /**
-     * The highest token whose leadership has ended. It keeps a delayed {@code Serving} notice from reviving that
-     * leadership.
+     * The highest fencing token under which this node's leadership has ended. A delayed {@code Serving} notice with
+     * this token or a lower one is ignored.
      */
     private long endedToken;
 
@@ -202,9 +205,9 @@ public class ReplicatedLog extends NodeLog {
     }
 
     /**
-     * Returns whether the election may not have admitted this node yet. An election that is stalled or halted cannot
-     * tell, and counts as not having admitted it, because a node with a new data directory that votes too early can
-     * lose sales.
+     * Returns whether the election may not have admitted this node yet. If the election is stalled or halted, its state
+     * is unknown and the result is true. That is the safe choice, because sales can be lost if a node with a new data
+     * directory votes too early.
      */
     static boolean mayBeUnadmitted(Explanation state) {
         return state.key().equals(Explanation.DOES_NOT_ANSWER)
@@ -376,7 +379,10 @@ public class ReplicatedLog extends NodeLog {
         requests.fail(refused.request(), refused.surelyNotDone(), notDone);
     }
 
-    /** Starts to serve under this token, unless leadership has ended. Runs on the applier's thread. */
+    /**
+     * Starts to accept requests under {@code newToken}, unless that leadership has already ended. Runs on the applier's
+     * thread.
+     */
     private void startServing(long newToken) {
         synchronized (this) {
             if (newToken <= endedToken) {

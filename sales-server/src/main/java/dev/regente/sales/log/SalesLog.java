@@ -33,8 +33,8 @@ public interface SalesLog {
     boolean isServing();
 
     /**
-     * Returns a random number that only the nodes of this cluster know, to recognize each other's requests. Never log
-     * it.
+     * Returns this node's secret: a random number that only the nodes of this cluster know. It is sent with forwarded
+     * HTTP requests to prove that they come from a node. Never log it.
      */
     long secret();
 

@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * A {@link SalesLog} that is stored in a database that all nodes share, instead of being replicated. One thread writes
- * the commands. All commands that are waiting go into one transaction, which the fencing token guards. A command is
- * acknowledged when its transaction has committed.
+ * the commands. All commands that are waiting go into one transaction, which commits only if this node's fencing token
+ * is still the highest. A command is acknowledged when its transaction has committed.
  */
 public final class SharedLog extends NodeLog {
     private static final QueuedLog LOG = QueuedLog.of(SharedLog.class).onAllThreads();
@@ -32,7 +32,8 @@ public final class SharedLog extends NodeLog {
 
     /**
      * If the database refuses this node's token this many times in a row, the higher token in the database is assumed
-     * to date from before a reset of the cluster. The election is then asked for a token above it.
+     * to be left over from before the nodes' election data was reset. The election is then asked for a token higher
+     * than the one in the database.
      */
     private static final int MAX_REFUSALS = 5;
 

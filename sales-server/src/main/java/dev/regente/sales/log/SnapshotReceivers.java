@@ -10,10 +10,10 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Tracks the nodes that are downloading a snapshot, and limits log compaction for their sake. A snapshot is useful only
- * while the log still has the entries that follow it. Under steady load those could be compacted before a slow download
- * ends, and a new node could never join. So the log keeps them until the receiver has caught up, within a memory limit.
- * Not thread-safe.
+ * Tracks the nodes that are downloading a snapshot, and keeps log compaction from dropping entries that these nodes
+ * still need. A snapshot is useful only while the log still has the entries that follow it. Under steady load those
+ * entries could be compacted before a slow download ends, and a new node could never join. So the log keeps them until
+ * the receiver has caught up, within a memory limit. Not thread-safe.
  */
 final class SnapshotReceivers {
     /**
@@ -82,8 +82,8 @@ final class SnapshotReceivers {
      * may be compacted.
      *
      * @param applied the index up to which the log could be compacted without receivers
-     * @return the index, or 0 if the log should not be compacted now. A compaction rewrites the entries that it keeps,
-     *     so it is skipped if it would keep more than was appended since the last call
+     * @return the index, or 0 if the log should not be compacted now. A compaction rewrites all entries that remain, so
+     *     it is skipped if more entries would remain than were appended since the last call
      */
     long updateCompactionLimit(long applied, long nowNanos) {
         long before = growthByIndex.lastKey();

@@ -70,8 +70,8 @@ final class SnapshotTransfer implements AutoCloseable {
      * @param appendedBytes returns the bytes appended to the log since this process started
      * @param logEnds returns the last index that a node has reported
      * @param sender sends a message to another node; the message may be lost
-     * @param onComplete called on the transfer thread when a snapshot is downloaded and durable; the receiver must call
-     *     {@link #finishDownload} afterwards
+     * @param onComplete called on the transfer thread when a snapshot is downloaded and durable; the callback's owner
+     *     must call {@link #finishDownload} afterwards
      */
     SnapshotTransfer(
             SalesDatabase database,
@@ -101,8 +101,8 @@ final class SnapshotTransfer implements AutoCloseable {
     }
 
     /**
-     * Syncs the database to disk in the background, then calls back with the index up to which the log may be
-     * compacted. Does not call back while a node that downloads a snapshot still needs much of the log.
+     * Syncs the database to disk in the background, then calls {@code onTruncatable} with the index up to which the log
+     * may be compacted. The call is skipped while a node that downloads a snapshot still needs much of the log.
      */
     void makeDurable(LongConsumer onTruncatable) {
         executeOrDrop(() -> {
@@ -120,8 +120,8 @@ final class SnapshotTransfer implements AutoCloseable {
     // ---- fetching
 
     /**
-     * Fetches a snapshot from a node whose log no longer has the entries that this node lacks. The replica requests
-     * this repeatedly until the snapshot is installed, which also retries lost parts.
+     * Fetches a snapshot from a node whose log no longer has the entries that this node lacks. This method is called
+     * repeatedly until the snapshot is installed, and the repeated calls request lost parts again.
      */
     void fetch(NodeId from, long base) {
         executeOrDrop(() -> {

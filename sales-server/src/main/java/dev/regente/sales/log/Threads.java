@@ -4,8 +4,8 @@ import dev.regente.election.observe.QueuedLog;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Creates the server's background threads. They are daemon threads, so they do not keep the JVM alive. No failure goes
- * unnoticed: it reaches the uncaught exception handler, where {@code regente server} exits the process.
+ * Creates the server's background threads. They are daemon threads, so they do not keep the JVM alive. A failure that
+ * ends a thread reaches the uncaught exception handler, which exits the process when it runs as {@code regente server}.
  */
 public final class Threads {
     private static final QueuedLog LOG = QueuedLog.of(Threads.class).onAllThreads();

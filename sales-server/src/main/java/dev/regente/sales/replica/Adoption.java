@@ -36,7 +36,7 @@ final class Adoption {
         this.log = state.log;
     }
 
-    /** Requests promises for a term. They count only after this node's own promise is durable. */
+    /** Requests promises for a term. The promises count only after this node has durably promised the term itself. */
     void begin(long newTerm) {
         term = newTerm;
         promises.clear();
@@ -192,7 +192,10 @@ final class Adoption {
         }
     }
 
-    /** Checks again what is missing, after this node has copied entries or installed a snapshot. */
+    /**
+     * Checks again whether this node's log is behind, and fetches more entries if so. Called after this node has copied
+     * entries or installed a snapshot.
+     */
     void resume() {
         source = null;
         state.host.stopTimer(FETCH);
@@ -230,7 +233,7 @@ final class Adoption {
         source = fields.node("source", source);
         upTo = fields.value("upTo", upTo, Position::toValue, Position::of);
         after = fields.value("after", after, Position::toValue, Position::of);
-        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         doublings = fields.optional("doublings", doublings > 0) ? fields.integer("doublings", doublings) : 0;
     }
 }

@@ -8,9 +8,9 @@ import java.util.ArrayDeque;
 import java.util.List;
 
 /**
- * The coordinator (leader) role of a replica. When the election grants a token, the coordinator brings its log up to
- * date, commits an empty entry that opens its term (the opening entry), and then accepts proposals and reads until its
- * term ends.
+ * The coordinator (leader) role of a replica. When the election grants this node a token (the number of its term), the
+ * coordinator brings its log up to date, commits an empty entry that opens its term (the opening entry), and then
+ * accepts proposals and reads until its term ends.
  */
 final class Coordinator {
 
@@ -25,7 +25,7 @@ final class Coordinator {
         SERVING
     }
 
-    /** A read that waits until a majority has answered this round of heartbeats. */
+    /** A read that waits until a majority has answered the heartbeat round with the number {@code round}. */
     private record Read(long request, long index, long round) {
         Value toValue() {
             return Value.rec("read")
@@ -99,7 +99,10 @@ final class Coordinator {
         return token > log.promisedTerm() || restarted ? null : "term-too-small";
     }
 
-    /** Starts a term. The other voters are asked for their promises while this node's own is still being written. */
+    /**
+     * Starts a term. The other voters are asked to promise that they will follow no older term, while this node's own
+     * such promise is still being written to disk.
+     */
     void begin(long token) {
         term = token;
         phase = Phase.ADOPTING;
@@ -247,7 +250,7 @@ final class Coordinator {
 
     // ---- proposals
 
-    /** Writes and sends these proposals together. */
+    /** Appends the proposals to the log, and sends them to the followers in one batch. */
     void propose(List<ReplicaAsk.Propose> proposals) {
         boolean appended = false;
         for (ReplicaAsk.Propose propose : proposals) {

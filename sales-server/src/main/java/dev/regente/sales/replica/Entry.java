@@ -5,8 +5,9 @@ import dev.regente.election.kernel.Value;
 /**
  * An entry of the replicated log. An entry's index is its position in the log, and its term never changes.
  *
- * @param term the token of the coordinator that first wrote the entry
- * @param payload the bytes that the application proposed; empty for the opening entry of a term
+ * @param term the term of the coordinator (leader) that first wrote the entry
+ * @param payload the bytes that the application proposed; empty for the opening entry, which a new coordinator writes
+ *     at the start of its term
  */
 public record Entry(long term, Value.Bytes payload) {
     private static final Value.Bytes EMPTY = Value.of(new byte[0]);
@@ -28,7 +29,7 @@ public record Entry(long term, Value.Bytes payload) {
         return payload.length() + OVERHEAD_BYTES;
     }
 
-    /** Converts this entry to a {@link Value}, the form in which it is written to the journal and to traces. */
+    /** Converts this entry to a {@link Value}, the form in which it is written to disk and to traces. */
     public Value toValue() {
         return Value.rec("entry").with("term", term).with("payload", payload);
     }

@@ -36,7 +36,10 @@ final class HandOff {
         checkTargetReady();
     }
 
-    /** Ends the current transfer, if any, and reports it as abandoned even if the target was ready. */
+    /**
+     * Ends the current transfer, if any, and publishes {@link ReplicaNotice.HandOffAbandoned}. The notice is published
+     * even if the target had already caught up.
+     */
     void end(String reason) {
         if (target == null) {
             return;

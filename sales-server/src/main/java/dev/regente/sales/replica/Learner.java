@@ -14,11 +14,11 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>In a new cluster, the node sends nothing until the election has admitted it.
- *   <li>Otherwise the node is a learner and catches up first. It asks all other voters where their logs end, which also
- *       makes them forget what it had acknowledged. It votes again once its log is as up to date as each of their logs
- *       was, or contains a committed entry with a higher index than any of their logs had. Until then it stores
- *       entries, but promises a term only to the node with the newest log. That exception prevents a deadlock when all
- *       nodes were restored from copies.
+ *   <li>Otherwise the node is a learner and catches up first. It asks all other voters where their logs end; that
+ *       request also makes the coordinator discard the learner's earlier acknowledgements. It votes again once its log
+ *       is as up to date as each of their logs was, or contains a committed entry with a higher index than any of their
+ *       logs had. Until then it stores entries, but promises a term only to the node with the newest log. That
+ *       exception prevents a deadlock when all nodes were restored from copies.
  * </ul>
  */
 final class Learner {
@@ -79,7 +79,8 @@ final class Learner {
     }
 
     /**
-     * Records that this new disk belongs to an observer, so it stays non-voting even if the node used to be a voter.
+     * If this node is an observer with a new disk, stores the non-voting status on that disk. The node then stays
+     * non-voting after a restart, even if it was a voter with an earlier disk.
      */
     private void markObserver() {
         if (status == VotingStatus.WAITS && isObserver() && log.status() == null) {
@@ -127,8 +128,8 @@ final class Learner {
     }
 
     /**
-     * Handles a peer's reminder that this node's log once reached the given index. If the log is shorter now, the disk
-     * was restored from an older copy, and this node stops voting.
+     * Handles a message in which a peer reports that this node's log once reached {@code lastIndex}. If the log is
+     * shorter now, the disk was restored from an older copy, and this node stops voting.
      *
      * @return whether this node stopped voting
      */
@@ -261,8 +262,8 @@ final class Learner {
     }
 
     /**
-     * Records where a peer's log ends. Returns false if the message is an ordinary promise and not a reply to this
-     * learner.
+     * Records where a peer's log ends. Peers send that position in a {@code Promised} message that has this learner's
+     * nonce in place of a term. Returns false if {@code end} is an ordinary promise instead.
      */
     boolean onLogEndPosition(NodeId from, ReplicaMessage.Promised end) {
         if (status != VotingStatus.LEARNS || end.term() != nonce) {
@@ -299,7 +300,7 @@ final class Learner {
                         .with("promised", answer.promised())
                         .with("votes", answer.votes()),
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
-        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         if (fields.optional("ended", !ends.isEmpty())) {
             ReplicaState.saveOrRestoreMap(fields, "ended", "ends", ends, Position::toValue, Position::of);
         } else {

@@ -6,7 +6,7 @@ import dev.regente.election.kernel.Value;
  * A position in a log: the term and the index of an entry. The position of a log is that of its last entry. The more
  * up-to-date of two logs has the higher last term, or with equal terms the higher index.
  *
- * @param term the token under which the entry was first written; 0 before the first entry
+ * @param term the term of the leader that first wrote the entry; 0 before the first entry
  * @param index the index of the entry, counted from 1; 0 before the first entry
  */
 public record Position(long term, long index) implements Comparable<Position> {
@@ -20,7 +20,7 @@ public record Position(long term, long index) implements Comparable<Position> {
         return byTerm != 0 ? byTerm : Long.compare(index, other.index);
     }
 
-    /** Converts this position to a {@link Value}, the form in which it is written to the journal and to traces. */
+    /** Converts this position to a {@link Value}, the form in which it is written to disk and to traces. */
     public Value toValue() {
         return Value.rec("position").with("term", term).with("index", index);
     }

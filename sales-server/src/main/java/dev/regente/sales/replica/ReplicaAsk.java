@@ -13,8 +13,8 @@ import java.util.List;
 public sealed interface ReplicaAsk extends Ask {
 
     /**
-     * The election granted this node a token, so it should become the coordinator of that term. The reply is {@link
-     * ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot serve.
+     * The election granted this node a token (a term number), so the node should become the coordinator of that term.
+     * The reply is {@link ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot serve.
      */
     record Lead(long token) implements ReplicaAsk {}
 
@@ -72,9 +72,9 @@ public sealed interface ReplicaAsk extends Ask {
     record Admitted() implements ReplicaAsk {}
 
     /**
-     * A peer restarted, and its log reached {@code lastIndex} before the restart. The replica reminds the peer of the
-     * committed part of that log. A peer that lacks those entries learns that its data directory was restored from an
-     * older copy.
+     * A peer restarted, and its log reached {@code lastIndex} before the restart. The replica tells the peer how many
+     * of those entries are committed. If the peer's log is now shorter than that, the peer concludes that its data
+     * directory was restored from an older copy.
      */
     record RemindRestartedPeer(NodeId peer, long lastIndex) implements ReplicaAsk {}
 

@@ -6,14 +6,14 @@ import java.time.Duration;
  * The timeouts and size limits of a replica. Safety does not depend on them, and they may differ between nodes.
  *
  * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did.
- *     Replays of recorded runs and state-space searches need this
+ *     Fixed intervals are needed to replay recorded simulations and for state-space searches
  */
 public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
     /** The defaults of a server. */
     public static final ReplicaConfig DEFAULTS = new ReplicaConfig(Timing.DEFAULTS, Limits.DEFAULTS);
 
-    /** Creates a configuration whose resends adapt to the round-trip time. */
+    /** Creates a configuration in which the delay before a message is resent adapts to the round-trip time. */
     public ReplicaConfig(Timing timing, Limits limits) {
         this(timing, limits, false);
     }

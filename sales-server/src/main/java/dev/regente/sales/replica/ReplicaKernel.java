@@ -19,10 +19,11 @@ import java.util.TreeMap;
  * {@link ReplicaNotice.Committed}, that entry stays at its index on every node, despite crashes, delays and network
  * partitions.
  *
- * <p>The node leads when an election grants it a token ({@link ReplicaAsk.Lead}), and assumes only that each token has
- * one holder. Several nodes may believe that they lead, but a majority follows at most one of them. A node follows a
- * leader after it has promised, durably, to accept no older term. No method blocks. The kernel needs one store,
- * {@code journal}, and the host must keep all of its records.
+ * <p>The node leads when an election grants it a token, which is a term number ({@link ReplicaAsk.Lead}). The kernel
+ * assumes only that no token is granted to two nodes. Several nodes may believe that they lead, but a majority follows
+ * at most one of them. A node follows a leader after it has promised, durably, to accept no older term. No method
+ * blocks. The kernel writes to one append-only store on disk, {@code journal}. The {@link Host} that runs the kernel
+ * must keep all records of that store.
  *
  * <p>The kernel does not detect duplicates. A payload that is proposed twice is committed twice, and the state machine
  * that applies the entries must handle that.
@@ -38,7 +39,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
      * nonce means that the learner's data directory was replaced or restored.
      */
     private final TreeMap<NodeId, Long> learners = new TreeMap<>();
-    /** A token that the election granted before it admitted this node's new data directory; 0 if there is none. */
+    /**
+     * A token that was granted while this node, on a new data directory, was not yet admitted as a voter. The node
+     * leads with the token once it is admitted. The value is 0 if there is no such token.
+     */
     private long postponedToken;
 
     /**
@@ -296,7 +300,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (state.hasConflict()) {
             ignore(from, message, ReplicaNotice.Eligible.CONTRADICTED);
         } else if (message instanceof ReplicaMessage.Promised end && learner.onLogEndPosition(from, end)) {
-            // The message tells this learner where a peer's log ends. It is not a real promise.
+            // Here the Promised message only tells this node, a learner, where a peer's log ends.
             state.explain("log-ends", "of", from, "position", end.position());
         } else if (!learner.canStoreEntries()) {
             ignore(from, message, learner.status().reasonCode());
@@ -393,7 +397,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    /** Makes the delayed promise of a replica that runs without the rule POSITION_AFTER_PROMISE. */
+    /**
+     * Promises {@code newTerm} after a delay. This deliberate defect is used only if a test switches off the rule
+     * POSITION_AFTER_PROMISE.
+     */
     private void makeDelayedPromise(long newTerm) {
         if (newTerm > log.promisedTerm()) {
             raisePromise(newTerm);

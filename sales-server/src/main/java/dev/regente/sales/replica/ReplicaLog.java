@@ -25,8 +25,8 @@ public final class ReplicaLog {
     public static final String COMPACTED = "compacted";
 
     /**
-     * The longest log whose entries are saved in the kernel's state. For a longer log only a hash is saved, which can
-     * be compared but not restored.
+     * The maximum number of entries that are included when the simulator saves a replica's state. For a longer log only
+     * a hash is saved, which can be compared but not restored.
      */
     static final int SAVED_ENTRIES = 256;
 
@@ -40,7 +40,9 @@ public final class ReplicaLog {
     private long baseHash;
     private long bytes;
     private final List<Entry> entries = new ArrayList<>();
-    /** The write ticket of each entry. {@link #hashes} has the hash of the log up to each entry. */
+    /**
+     * The write ticket of each entry. The parallel array {@link #hashes} holds the hash of the log up to each entry.
+     */
     private long[] tickets = new long[16];
 
     private long[] hashes = new long[16];
@@ -129,8 +131,8 @@ public final class ReplicaLog {
     }
 
     /**
-     * Returns whether the log has this entry or has compacted it. A compacted entry is committed, so every coordinator
-     * that this node may still follow has the same entry.
+     * Returns whether the log has an entry at {@code position}, or has compacted that index. A compacted entry is
+     * committed, so every coordinator that this node may still follow has the same entry.
      */
     boolean containsOrHasCompacted(Position position) {
         return position.index() < base.index() || contains(position);
@@ -321,8 +323,8 @@ public final class ReplicaLog {
     // ---- compaction
 
     /**
-     * Returns the highest index, at most {@code upTo}, that can be compacted while keeping the recent entries that the
-     * limits ask for.
+     * Returns the highest index, at most {@code upTo}, that can be compacted while keeping as many recent entries as
+     * {@code limits} allows.
      */
     long findCompactableIndex(long upTo, ReplicaConfig.Limits limits) {
         long index = lastIndex();
@@ -432,7 +434,7 @@ public final class ReplicaLog {
         durableTicket = fields.number("durableTicket", durableTicket);
         String saved = fields.text("standing", status == null ? "" : status.name());
         status = saved.isEmpty() ? null : VotingStatus.valueOf(saved);
-        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         copy = fields.optional("copy", copy != 0) ? fields.number("copy", copy) : 0;
         if (fields.saving() && entries.size() > SAVED_ENTRIES) {
             fields.value("last", lastPosition(), Position::toValue, Position::of);

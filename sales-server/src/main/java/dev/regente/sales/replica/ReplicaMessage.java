@@ -5,7 +5,8 @@ import java.util.List;
 /**
  * A message between replicas. Each message carries its term, but does not identify the sending process. That is safe
  * because a restarted coordinator never continues its old term, so it ignores replies to its earlier process, and
- * because a voter reports only state that survives a restart.
+ * because a voter reports only state that survives a restart. The coordinator is the elected leader, and a promise is a
+ * voter's durable commitment to follow no older term.
  */
 public sealed interface ReplicaMessage {
 
@@ -80,7 +81,8 @@ public sealed interface ReplicaMessage {
      */
     record LogEndRequest(long nonce, boolean waits) implements ReplicaMessage {
         /**
-         * The smallest nonce that asks for a full position. It is higher than any term, so the two cannot be confused.
+         * The smallest nonce that asks for the last term of the log as well as its last index. The value is higher than
+         * any term, so a nonce cannot be mistaken for a term.
          */
         static final long WANTS_POSITION = (1L << 62) + 1;
 
@@ -114,7 +116,8 @@ public sealed interface ReplicaMessage {
      * it is a heartbeat.
      *
      * @param commit the coordinator's commit index
-     * @param round the number of the heartbeat round; the reply echoes it, which confirms reads
+     * @param round the number of the heartbeat round; the reply echoes the number, which lets the coordinator confirm
+     *     that it still leads before it answers a read
      */
     record Append(long term, Position previous, List<Entry> entries, long commit, long round)
             implements ReplicaMessage {

@@ -9,17 +9,17 @@ public sealed interface ReplicaNotice extends Notice {
 
     /**
      * This node has brought its log up to date and committed the empty entry that opens its term. It now accepts
-     * proposals under this token.
+     * proposals in the term {@code token}.
      */
     record Serving(long token) implements ReplicaNotice {}
 
-    /** The leadership with this token has ended, or never began. Proposals are refused. */
+    /** This node's leadership of the term {@code token} has ended, or never began. Proposals are refused. */
     record NotServing(long token, String reason) implements ReplicaNotice {}
 
     /**
      * An entry is committed. Every node publishes the entries in index order, without gaps, and without repeats within
      * one process. An entry is published only after it is durable on this node, so the application is never ahead of
-     * the journal.
+     * the log on disk.
      *
      * @param payload the proposed bytes; empty for the entry that opens a term, which only advances the application's
      *     index
@@ -44,7 +44,7 @@ public sealed interface ReplicaNotice extends Notice {
 
     /**
      * The application must install a snapshot from the given node that reaches {@code base} or later, and then send
-     * {@link ReplicaAsk.Installed}. The notice is repeated until it does.
+     * {@link ReplicaAsk.Installed}. The notice is repeated until the snapshot is installed.
      */
     record SnapshotNeeded(NodeId from, Position base) implements ReplicaNotice {}
 
@@ -71,12 +71,15 @@ public sealed interface ReplicaNotice extends Notice {
     /** The leadership transfer timed out or was cancelled. Proposals are accepted again if this node still serves. */
     record HandOffAbandoned(NodeId target, String reason) implements ReplicaNotice {}
 
-    /** A node has promised this term, so the election must use a higher one. */
+    /** Some node has promised to follow no term below {@code term}, so the election must choose a higher term. */
     record TermFloor(long term) implements ReplicaNotice {}
 
     /** Reports a change in whether this node may be elected. A node is eligible until it reports otherwise. */
     record Eligible(boolean eligible, String reason) implements ReplicaNotice {
-        /** The reason code for a failed journal write. The replica stops participating until it is restarted. */
+        /**
+         * The reason code for a failure to write the log to disk. The replica stops participating until it is
+         * restarted.
+         */
         public static final String CANNOT_WRITE = "cannot-write";
         /**
          * The reason code for a data directory that was restored from an older copy. The node does not vote until it

@@ -1,8 +1,9 @@
 package dev.regente.sales.replica;
 
 /**
- * The safety rules that protect acknowledged entries. Tests and labs switch off one rule to show that a checker detects
- * the resulting loss. A server always enforces all of them.
+ * The safety rules that protect acknowledged entries. Tests and course exercises switch off one rule at a time, to show
+ * that the simulator detects the resulting loss of entries. A server always enforces all rules. Below, the coordinator
+ * is the elected leader, and a node that promises a term commits durably to following no older term.
  */
 public enum ReplicaRule {
     /** An entry is committed only when a majority has it. */
@@ -47,7 +48,7 @@ public enum ReplicaRule {
      */
     RETURNED_DISK_LEARNS,
     /**
-     * When a follower lacks entries that it had acknowledged, the coordinator tells it so and discards those
+     * When a follower lacks entries that it had acknowledged, the coordinator notifies the follower and discards those
      * acknowledgements.
      */
     COORDINATOR_REMEMBERS,

@@ -48,7 +48,7 @@ final class ReplicaState {
     /** Whether the membership has changed since this process started. */
     private boolean hasNewMembers;
 
-    /** The host of the event being handled. It must not be used after the event. */
+    /** The host passed with the event being handled. It is valid only until the handler returns. */
     Host<ReplicaMessage> host;
 
     private final Set<ReplicaRule> removed;
@@ -204,7 +204,9 @@ final class ReplicaState {
 
     // ---- compaction and snapshots
 
-    /** Returns whether the application needs a snapshot, as it lacks entries that the log no longer has. */
+    /**
+     * Returns whether the application needs a snapshot, because entries that it has not applied were already compacted.
+     */
     boolean needsSnapshot() {
         return published < log.base().index();
     }
@@ -247,11 +249,12 @@ final class ReplicaState {
     // ---- eligibility
 
     void onStarted() {
-        // A snapshot was installed, but the process exited before the journal recorded that.
+        // A snapshot was installed, but the process exited before the log on disk was updated.
         if (installed.index() > log.base().index() && !log.contains(installed)) {
             log.install(installed, host);
         }
-        // The promised term must cover every entry, but a database restored from a backup comes without a promise.
+        // The highest term that this node has promised to follow must be at least the term of its last entry, but a
+        // database restored from a backup comes without a promised term.
         if (log.promisedTerm() < installed.term()) {
             log.writePromise(installed.term(), host);
         }
@@ -275,8 +278,8 @@ final class ReplicaState {
     }
 
     /**
-     * Starts the write timeout for the newest pending write once the previously timed one is durable. Called after
-     * every event.
+     * Updates the timer that detects a slow disk. The timer watches one write at a time; when that write is durable,
+     * the timer is restarted for the newest pending write, or stopped. Called after every event.
      */
     void updateWriteTimeout() {
         if (broken || (timedTicket >= 0 && timedTicket > log.durableTicket())) {
@@ -348,7 +351,7 @@ final class ReplicaState {
 
     void saveOrRestoreFields(StateFields state) {
         state.part("journal", log::saveOrRestoreFields);
-        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         hasNewMembers = state.optional("members", hasNewMembers);
         if (hasNewMembers) {
             roster = state.value("members", roster, Roster::toValue, Roster::fromValue);
@@ -358,7 +361,7 @@ final class ReplicaState {
         published = state.number("published", published);
         reportedFloor = state.number("floorTold", reportedFloor);
         broken = state.flag("broken", broken);
-        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+        // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
         contradicted = state.optional("contradicted", contradicted) && state.flag("contradicted", contradicted);
         diskSlow = state.flag("diskSlow", diskSlow);
         farBehind = state.flag("farBehind", farBehind);

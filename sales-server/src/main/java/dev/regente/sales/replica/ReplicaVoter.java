@@ -17,7 +17,7 @@ final class ReplicaVoter {
     private final ReplicaState state;
     private final ReplicaLog log;
 
-    /** The candidate that waits for the current promise to become durable; null if there is none. */
+    /** The candidate that gets a reply once this node's latest promise is durable; null if no candidate is waiting. */
     private NodeId candidate;
     /** The term of a delayed promise, or 0. Used only if the rule POSITION_AFTER_PROMISE is switched off. */
     private long lateTerm;
@@ -70,15 +70,15 @@ final class ReplicaVoter {
 
     // ---- on reception of PROMISE
 
-    /** Handles a request for a promise. The promise has already been raised to its term if needed. */
+    /** Handles a candidate's request for a promise. The caller must already have promised the candidate's term. */
     void onPromiseRequest(NodeId from) {
         candidate = from;
         answerPromise();
     }
 
     /**
-     * Reads the log position now but delays the promise, which is the defect that the rule POSITION_AFTER_PROMISE
-     * prevents.
+     * Reads the log position now, but promises {@code term} only after a delay. This deliberate defect is used only if
+     * a test switches off the rule POSITION_AFTER_PROMISE.
      */
     void readPositionAndDelayPromise(NodeId from, long term) {
         if (term > lateTerm) {
@@ -89,7 +89,10 @@ final class ReplicaVoter {
         }
     }
 
-    /** Returns the term of the delayed promise if this is its timer, or 0 for any other timer. */
+    /**
+     * If {@code timer} is the timer that {@link #readPositionAndDelayPromise} started, returns the term that was
+     * requested there; otherwise returns 0.
+     */
     long findDelayedTerm(String timer) {
         return timer.equals(LATE) ? lateTerm : 0;
     }
@@ -150,7 +153,9 @@ final class ReplicaVoter {
 
     // ---- on reception of APPEND
 
-    /** Handles entries of an accepted coordinator. The promise has already been raised to its term if needed. */
+    /**
+     * Handles entries from a coordinator. The caller must already have accepted and promised the coordinator's term.
+     */
     void onAppend(NodeId from, ReplicaMessage.Append m) {
         if (state.detectConflict(from, m.previous(), m.entries())) {
             return;
@@ -213,7 +218,10 @@ final class ReplicaVoter {
         acknowledge(m.round());
     }
 
-    /** Acknowledges an installed snapshot: its entries are committed, so the coordinator has them too. */
+    /**
+     * Acknowledges all entries that an installed snapshot covers. They are committed, so they match the coordinator's
+     * log.
+     */
     void onSnapshotInstalled(Position position) {
         if (followedTerm > 0) {
             compared = Math.max(compared, position.index());

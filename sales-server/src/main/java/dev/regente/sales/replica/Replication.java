@@ -38,7 +38,7 @@ final class Replication {
         long round;
 
         boolean probing = true;
-        /** The index that the current probe compares. */
+        /** While probing, the index at which the coordinator tests whether both logs have the same entry. */
         long probe;
         /**
          * The value of {@code compared} at the last heartbeat. If {@link ReplicaConfig#fixedResend} is set, no progress
@@ -47,8 +47,8 @@ final class Replication {
         long comparedAtBeat;
         /**
          * The first heartbeat round that began after the oldest unacknowledged entries were sent; 0 if unknown. That
-         * heartbeat travels behind the entries. If the follower answers it without progress, the entries were lost,
-         * however long the round trip is.
+         * heartbeat travels behind the entries. If the follower answers that heartbeat without acknowledging the
+         * entries, they were lost. This test works for any round-trip time.
          */
         long lossRound;
         /** The last index of each unacknowledged message. */
@@ -61,7 +61,7 @@ final class Replication {
             this.probe = next - 1;
         }
 
-        /** Moves the next index to send back, and starts to probe for the last shared entry again. */
+        /** Lowers the index of the next entry to send, and starts to probe for the last shared entry again. */
         void probeFrom(long newNext) {
             next = Math.max(newNext, durable + 1);
             probe = next - 1;
@@ -118,7 +118,7 @@ final class Replication {
             probing = fields.flag("probing", probing);
             probe = fields.number("probe", probe);
             comparedAtBeat = fields.number("comparedAtBeat", comparedAtBeat);
-            // This is saved only if it is in use, so that recorded runs keep their fingerprints.
+            // Save this field only when it is set, so that the state hashes in recorded simulations stay valid.
             lossRound = fields.optional("lossRound", lossRound > 0) ? fields.number("lossRound", lossRound) : 0;
             ReplicaState.saveOrRestoreNumbers(fields, "inFlight", inFlight);
         }
@@ -349,7 +349,7 @@ final class Replication {
         return m.previous().index() <= follower.durable && m.round() > follower.round;
     }
 
-    /** Tells a follower what it had acknowledged, and resets its progress. */
+    /** Tells a follower that has lost entries the highest index that it had acknowledged, and resets its progress. */
     private void sendReminderAndReset(Follower follower) {
         state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
         state.host.send(follower.id, ReplicaMessage.LogEndReply.createReminder(follower.durable));

@@ -1,8 +1,8 @@
 package dev.regente.sales.replica;
 
 /**
- * Says whether a replica may vote. The status is stored in the replica's journal. For a new, empty data directory, the
- * creator of the replica chooses the status.
+ * Says whether a replica may vote. The status is stored on disk with the replica's log. For a new, empty data
+ * directory, the creator of the replica chooses the status.
  */
 public enum VotingStatus {
     /**

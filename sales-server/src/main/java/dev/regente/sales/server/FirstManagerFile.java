@@ -23,7 +23,7 @@ final class FirstManagerFile {
         this.file = data.resolve("first-manager");
     }
 
-    /** Writes the request, replacing an earlier one. */
+    /** Writes {@code command} to the file, replacing any earlier content. */
     void write(Command.FirstManager command) throws IOException {
         Path parent = file.getParent();
         PrivateFiles.createDirectories(parent);

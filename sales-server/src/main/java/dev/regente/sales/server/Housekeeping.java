@@ -140,9 +140,10 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /**
-     * Returns the sample managers that must be closed before the operator's first manager is created. That is the case
-     * if all managers still have the published sample password and this node is reachable from other machines, because
-     * nobody can log in as them then. Otherwise returns an empty list.
+     * Returns the demo managers whose accounts must be closed before the operator's first manager is created. That is
+     * the case if all managers still have the published sample password and this node is reachable from other machines,
+     * because such a node refuses the sample password, so that nobody could log in as a manager. Otherwise returns an
+     * empty list.
      */
     private List<User> findSampleManagersToReplace() {
         if (sampleLogins) {
@@ -176,7 +177,10 @@ final class Housekeeping implements AutoCloseable {
         }
     }
 
-    /** Returns whether the existing manager came from this request, which another node may have submitted. */
+    /**
+     * Returns whether the existing manager was created by {@code request}. Another node may have submitted that command
+     * on this node's behalf.
+     */
     private boolean isRequestedManagerPresent(Value.Bytes request) {
         User requested = ((Command.FirstManager) CommandCodec.decode(request)).user();
         return database.read(view -> view.findUser(requested.cpf())).equals(Optional.of(requested));

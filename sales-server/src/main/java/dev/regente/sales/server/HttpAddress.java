@@ -61,7 +61,7 @@ public record HttpAddress(String host, int port) {
         }
     }
 
-    /** Returns the URL of this host with the actual port. */
+    /** Returns the URL of this host with {@code chosenPort}, the port on which the server actually listens. */
     String toUrl(String scheme, int chosenPort) {
         return scheme + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + chosenPort;
     }

@@ -199,7 +199,10 @@ public final class NodeSettings {
                     + " of 20 MB. View the traces of all nodes together with regente sim view.")
     Path trace;
 
-    /** The settings of the replicated log. They have no option; only tests change them, to compact the log early. */
+    /**
+     * The settings of the replicated log. There is no command-line option for them; only tests change them, to compact
+     * the log early.
+     */
     ReplicatedLog.Settings log = ReplicatedLog.Settings.DEFAULTS;
 
     /** Parses and checks options. */

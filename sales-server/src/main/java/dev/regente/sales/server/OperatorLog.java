@@ -21,7 +21,10 @@ import org.slf4j.event.Level;
  */
 final class OperatorLog implements NodeListener {
 
-    /** The status that a node sends to its peers on a graceful shutdown. Earlier releases send the same text. */
+    /**
+     * The status that a node sends to its peers on a graceful shutdown. The text must not change, because peers
+     * recognize it, and earlier releases send it too.
+     */
     static final String SHUTTING_DOWN = "it is stopped";
 
     /** The prefix of the status that a node reports during its first start, in this and earlier releases. */
@@ -41,7 +44,10 @@ final class OperatorLog implements NodeListener {
     private static final String BEHIND_BY = "behind-by-";
     private static final long WARN_AGAIN_NANOS = 60_000_000_000L;
 
-    /** The text for each reason code of the election and the replica. "It" is the node that the line is about. */
+    /**
+     * The text for each reason code of the election and the replica. In these texts, "it" refers to the node that the
+     * log line names.
+     */
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("silent", "it was silent for longer than --timeout, so it may be stuck, paused or cut off"),
             Map.entry("connection-closed", "its connection closed, so it may have crashed or been cut off"),
@@ -119,7 +125,7 @@ final class OperatorLog implements NodeListener {
         log.accept(level, "Node " + node.number() + " " + predicate + ".");
     }
 
-    /** Logs an event of the election if it explains a change. */
+    /** Logs an election event if it reports a change of leader, or a leader that is at risk. */
     synchronized void logEvent(ElectionEvent event) {
         switch (event.kind()) {
             case SUSPECT -> suspicion = event.reason();
@@ -131,7 +137,7 @@ final class OperatorLog implements NodeListener {
                         self,
                         "is no longer the coordinator (term " + event.term() + "): " + describe(event.reason()));
             default -> {
-                // Other events do not explain a change.
+                // Other events are of no interest to the operator.
             }
         }
     }

@@ -85,9 +85,9 @@ record RestoredCluster(String peers, Set<Integer> removed) {
     }
 
     /**
-     * Returns whether the backup's members override {@code --peers}. They do only if the option is clearly outdated: it
-     * names a voter that was removed, and this node still has its old address. Any other difference may be intended,
-     * for example when restoring on other machines or on fewer nodes.
+     * Returns whether the backup's members override {@code --peers}. That is the case only if {@code --peers} is
+     * clearly outdated: it names a voter that was removed, and this node still has its old address. Any other
+     * difference may be intended, for example when restoring on other machines or on fewer nodes.
      */
     boolean overridesPeers(ElectionConfig options) {
         String place = options.self().number() + "=" + options.addresses().get(options.self());

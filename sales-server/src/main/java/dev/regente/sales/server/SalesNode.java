@@ -51,7 +51,10 @@ public final class SalesNode implements AutoCloseable {
     private static final long HAND_OFF_SECONDS = 3;
     private static final long TRACE_BYTES = 20_000_000;
     private static final int TRACES_KEPT = 2;
-    /** Whether the warm-up has run. Once per process is enough, because the classes stay loaded and compiled. */
+    /**
+     * Whether the JVM warm-up ({@link ServerWarmUp}) has run. Once per process is enough, because the classes stay
+     * loaded and compiled.
+     */
     private static final AtomicBoolean WARMED_UP = new AtomicBoolean();
 
     private final NodeSettings settings;
@@ -75,10 +78,13 @@ public final class SalesNode implements AutoCloseable {
     private volatile Housekeeping housekeeping;
     private final AtomicReference<String> publishedState = new AtomicReference<>("");
     private volatile boolean stopping;
-    /** The last reason why this node has no vote, as logged. */
+    /** The most recently logged reason why this node is non-voting. */
     private String lastNonVotingReason = "";
 
-    /** Logs through a queue on every thread, because the caller holds a lock that the event loop needs too. */
+    /**
+     * Logs a line asynchronously. Logging must not block here, because the caller holds a lock that the election's
+     * event loop also needs.
+     */
     private static void logForOperator(Level level, String line) {
         QueuedLog log = LOG.onAllThreads();
         switch (level) {
@@ -320,7 +326,7 @@ public final class SalesNode implements AutoCloseable {
                     .filter(reason -> reason.startsWith("a new disk"))
                     .isPresent();
             if (!isFirstStart) {
-                // The node looks healthy from outside, and only an operator can help.
+                // Log a warning, because the node otherwise looks healthy and may need an operator's action.
                 LOG.warn("Node {}: {}", settings.id, event.explanation().toSentence());
             }
         }

@@ -162,8 +162,8 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     /**
-     * Returns a node's settings. Higher ids connect to lower ones, so each node needs only the ports of those started
-     * before it.
+     * Returns a node's settings. Nodes with higher ids open the connections to nodes with lower ids, so each node needs
+     * only the ports of the nodes started before it.
      */
     private NodeSettings createSettings(int self) {
         String peers = IntStream.rangeClosed(1, NODES)
@@ -189,7 +189,8 @@ final class ServerWarmUp implements AutoCloseable {
     }
 
     private void await(CompletableFuture<?> future) throws IOException, InterruptedException {
-        // Wait for the original future. The one that whenComplete returns is not done yet when the callback runs.
+        // Wait for the original future, because the future that whenComplete returns is not done yet when the callback
+        // runs.
         CompletableFuture<?> unused = future.whenComplete((value, failure) -> changed.release());
         await(future::isDone);
     }
@@ -249,7 +250,8 @@ final class ServerWarmUp implements AutoCloseable {
                 Files.deleteIfExists(file);
             }
         } catch (IOException e) {
-            // A virus scanner may have a file open for a moment; the system cleans its temporary directory.
+            // A virus scanner may have a file open. Leftover files are harmless, because the operating system cleans
+            // its temporary directory.
             directory.toFile().deleteOnExit();
         }
     }

@@ -19,8 +19,8 @@ public final class AccountLimits {
     public static final Rate WRONG_PASSWORDS = new Rate(10 / 60.0, 30);
 
     /**
-     * The maximum concurrent password checks per client. Even if it sends requests through three nodes, one client
-     * cannot fill the queue of {@link PasswordHasher}.
+     * The maximum concurrent password checks per client. The limit is so low that one client cannot fill the queue of
+     * {@link PasswordHasher}, even by sending requests through three nodes.
      */
     static final int MAX_HASHING = 16;
 
@@ -60,7 +60,8 @@ public final class AccountLimits {
     }
 
     /**
-     * Wraps a route so that each request is counted when it starts, and refunded if its status should not count.
+     * Wraps a route so that each request counts against {@code limit} when it starts. The count is undone if the
+     * response has a status that should not count.
      *
      * @param counts returns whether a response with this status counts against the limit
      */

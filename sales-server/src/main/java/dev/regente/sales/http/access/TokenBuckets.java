@@ -7,9 +7,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Applies one rate limit to each of many callers, with the generic cell rate algorithm. The state of a caller is one
- * number: the time at which its bucket is full again. At most {@link #MAX_CALLERS} callers are kept; the least recently
- * used one is removed, and would start again with a full bucket. Thread-safe; never blocks for long.
+ * Keeps a token bucket for each of many callers, all with the same rate limit. It uses the generic cell rate algorithm.
+ * The state of a caller is one number: the time at which its bucket is full again. At most {@link #MAX_CALLERS} callers
+ * are kept; the least recently used one is removed, and would start again with a full bucket. Thread-safe; never blocks
+ * for long.
  */
 public final class TokenBuckets<K> {
     static final int MAX_CALLERS = 10_000;
@@ -62,7 +63,7 @@ public final class TokenBuckets<K> {
         }
     }
 
-    /** Undoes the counting of one request of this caller. */
+    /** Gives {@code caller} back the token that one request used. */
     synchronized void refund(K caller) {
         fullAtNanos.computeIfPresent(caller, (key, full) -> full - intervalNanos);
     }

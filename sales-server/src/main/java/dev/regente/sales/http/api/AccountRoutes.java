@@ -51,9 +51,9 @@ public final class AccountRoutes {
     // ---- sessions
 
     /**
-     * Wraps the login route to refuse the published sample password if this node is reachable from other machines. The
-     * check runs on every node that the request passes through, because the coordinator itself may listen on loopback
-     * only.
+     * Wraps the login route so that the demo users cannot log in with their publicly documented password if this node
+     * is reachable from other machines. The check runs on every node that the request passes through, because the
+     * coordinator itself may listen on loopback only.
      */
     public RouteTable.Route rejectSampleLogins(RouteTable.Route route) {
         return services.accounts().sampleLogins()
@@ -150,7 +150,8 @@ public final class AccountRoutes {
                                 .put("cpf", cpf.digits())
                                 .put("expires", Json.formatTime(expires))));
                     }
-                    // The password changed during the login. That ended all existing sessions, so end this one too.
+                    // The password changed during the login. A password change ends all sessions, so end the new one
+                    // too.
                     return closeSession(session.tokenHash()).thenApply(closed -> {
                         throw createWrongLoginProblem();
                     });

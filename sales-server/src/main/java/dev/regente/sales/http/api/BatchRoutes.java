@@ -57,7 +57,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                                 "file", body.readOptionalText("file").orElse(""), InputValidation.MAX_NAME)));
         return api.authenticate(exchange).thenCompose(caller -> {
             source.ifPresent(known -> checkMayAddTo(known.id(), caller));
-            // While a node runs release 0.1, batches are recorded without their import, which then cannot be voided.
+            // While any node runs release 0.1, a batch is recorded without its import id. Such an import cannot be
+            // voided as a whole.
             boolean canBeVoided = source.isPresent()
                     && api.findVoterUnableToRead(CommandCodec.RETURNS).isEmpty();
             Command.RecordBatch batch = parseBatch(id, sales, caller, canBeVoided ? source : Optional.empty());
@@ -206,17 +207,17 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     }
 
     /**
-     * {@code POST /api/imports/{id}/void {reason}}: voids the next sales of an import. The client repeats the request
-     * as long as the response has {@code more: true}.
+     * {@code POST /api/imports/{id}/void {reason}}: voids a limited number of the import's remaining sales. The client
+     * repeats the request as long as the response has {@code more: true}.
      */
     public CompletionStage<Reply> voidImport(Exchange exchange) {
         return changeImport(exchange, Command.VoidImport::new);
     }
 
     /**
-     * {@code POST /api/imports/{id}/restore {reason, alike}}: restores the next sales of a voided import. If the same
-     * sales were imported again in the meantime, the request must set {@code alike} to confirm that it wants them
-     * counted twice.
+     * {@code POST /api/imports/{id}/restore {reason, alike}}: restores a limited number of the remaining sales of a
+     * voided import. If the same sales were imported again in the meantime, the request must set {@code alike} to
+     * confirm that it wants them counted twice.
      */
     public CompletionStage<Reply> restoreImport(Exchange exchange) {
         String id = exchange.pathParam("id");

@@ -78,8 +78,9 @@ public final class ImportRoutes {
      * {@code POST
      * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
      * the file as body. {@code columns} is a JSON object that maps headings of the file to new names; an empty name
-     * means that the column is ignored. {@code answers} is a JSON array of {@link Answers}. {@code ids=same} says that
-     * equal ids in this file and in other files denote the same sale. {@code total} is the sum that the file must have.
+     * means that the column is ignored. {@code answers} is a JSON array of import options that resolve ambiguities in
+     * the file; see {@link Answers}. {@code ids=same} says that equal ids in this file and in other files denote the
+     * same sale. {@code total} is the sum that the file must have.
      */
     public CompletionStage<Reply> preview(Exchange exchange) {
         PreviewOptions options = parseOptions(QueryParameters.of(

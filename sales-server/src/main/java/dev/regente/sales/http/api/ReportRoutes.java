@@ -81,7 +81,10 @@ public record ReportRoutes(SalesGateway api) {
         return calls;
     }
 
-    /** Creates a report of the total of the seller, store or chain that the parameter names. */
+    /**
+     * Creates a report of the total of one seller, store or chain, whose id is in the query parameter
+     * {@code parameter}.
+     */
     private CoordinatorRouter.Call createTotalReport(String parameter, SalesView.Scope of) {
         return exchange -> {
             QueryParameters query = QueryParameters.of(exchange, parameter, "from", "to");
@@ -94,7 +97,9 @@ public record ReportRoutes(SalesGateway api) {
         };
     }
 
-    /** Creates a report that consists of the given details and the total of its subject. */
+    /**
+     * Creates a report that consists of the JSON from {@code details} and the total of the requested {@link Subject}.
+     */
     private CoordinatorRouter.Call createReportWithTotal(
             BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
         return exchange -> {

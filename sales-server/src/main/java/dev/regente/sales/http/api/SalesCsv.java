@@ -36,8 +36,8 @@ final class SalesCsv {
         /** The format for programs, with commas as separators and with decimal points. */
         PROGRAMS(",", "", COLUMNS, DETAIL_COLUMNS),
         /**
-         * The format for spreadsheets that use decimal commas, as Portuguese ones do. They need a byte order mark to
-         * read accents.
+         * The format for spreadsheets that use decimal commas, as Portuguese ones do. Spreadsheets need a byte order
+         * mark to recognize UTF-8.
          */
         SPREADSHEET(
                 ";",
@@ -72,8 +72,8 @@ final class SalesCsv {
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     /**
-     * Whether to add the columns introduced after release 0.1. They are omitted until they can have values, for the
-     * sake of old clients.
+     * Whether to add the columns introduced after release 0.1. For compatibility with old clients, these columns are
+     * omitted until the database has applied an entry of a newer format.
      */
     private boolean detailColumns;
 
@@ -90,7 +90,7 @@ final class SalesCsv {
     }
 
     /**
-     * Sends all matching sales. If something fails midway, it aborts the connection, so that the client does not
+     * Sends all matching sales. If something fails midway, the connection is aborted, so that the client does not
      * mistake a partial file for a complete one.
      *
      * @param threads runs the database reads

@@ -62,8 +62,8 @@ public final class SalesGateway {
     // ---- authentication
 
     /**
-     * Authenticates the caller of a write. If the session is unknown, it may be new, so this method looks the session
-     * up again once this node's data is up to date.
+     * Authenticates the caller of a write. An unknown session may just not have been replicated yet, so this method
+     * looks it up again once this node's data is up to date.
      */
     CompletionStage<Caller> authenticate(Exchange exchange) {
         Value.Bytes session = exchange.requireSession();
@@ -148,8 +148,9 @@ public final class SalesGateway {
     }
 
     /**
-     * Rejects a command that a voter running an older release cannot read, because that voter would halt at the entry.
-     * If the log already has entries of that format, all running voters can read it.
+     * Rejects a command if a voting node runs an older release that cannot read it, because that node would halt when
+     * it applies the command. The check is skipped if the log already has entries in the command's format, since every
+     * running node has then read them.
      */
     void checkReadableByAll(Command command) {
         findVoterUnableToRead(CommandCodec.requiredLayout(command)).ifPresent(node -> {

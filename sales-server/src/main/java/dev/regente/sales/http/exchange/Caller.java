@@ -36,14 +36,14 @@ public record Caller(User user, Value.Bytes session) {
         return user.role() == Role.MANAGER;
     }
 
-    /** Throws 403 unless the user is a manager. */
+    /** Throws a {@link Problem} with status 403 unless the user is a manager. */
     public void requireManager(String action) {
         if (!isManager()) {
             throw Problem.of(403, "not-a-manager", "only a manager may " + action);
         }
     }
 
-    /** Throws 403 unless the user is this owner, or a manager. */
+    /** Throws a {@link Problem} with status 403 unless the user is {@code owner} or a manager. */
     public void requireOwnerOrManager(Cpf owner, String action) {
         if (!owner.equals(cpf())) {
             requireManager(action);

@@ -20,7 +20,10 @@ import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.Fields;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
-/** An HTTP request and its response. A slow client costs bounded memory and time, but no thread. Not thread-safe. */
+/**
+ * An HTTP request and its response. Writes are asynchronous, so a slow client blocks no thread, and
+ * {@link SlowClientGuard} limits the memory and time that such a client can use. Not thread-safe.
+ */
 public final class Exchange {
     /** The maximum size of a request body, unless its route allows more. */
     public static final long MAX_BODY_BYTES = 256 * 1024;
@@ -150,7 +153,7 @@ public final class Exchange {
                         "log in with POST /api/session and send the header Authorization: Bearer TOKEN"));
     }
 
-    /** Returns the age of this node's data, if the caller accepts stale data. */
+    /** Returns the age of this node's data in milliseconds if the client accepts stale data; otherwise empty. */
     public Optional<Long> staleMillis() {
         return staleMillis;
     }

@@ -27,7 +27,7 @@ public record JsonBody(JsonNode object) {
         JSON.getFactory()
                 .setStreamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(MAX_DEPTH)
-                        // Each field has its own limit, with its own message.
+                        // Allow long strings here. Each field's length is checked later, with a clearer error.
                         .maxStringLength((int) Exchange.MAX_BODY_BYTES)
                         .maxNumberLength(MAX_DIGITS)
                         .build());

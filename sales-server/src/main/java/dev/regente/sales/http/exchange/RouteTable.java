@@ -31,7 +31,7 @@ public final class RouteTable {
     }
 
     /**
-     * A route and how to run it.
+     * A route, together with the thread that it runs on and its limit for request bodies.
      *
      * @param quick whether the route never blocks, and so runs on the thread that reads requests
      * @param maxBytes the maximum size of the request body

@@ -88,8 +88,8 @@ public final class EventRoutes implements AutoCloseable {
     }
 
     /**
-     * Returns the session, if it is a manager's; empty for a request without a session. A follower may not have
-     * received a new session yet, so this retries until {@code endNanos}.
+     * Returns the token hash of the request's session, or empty if the request has no session. Fails if the session is
+     * not a manager's. A follower may not have received a new session yet, so this retries until {@code endNanos}.
      */
     private CompletableFuture<Optional<Value.Bytes>> awaitManagerSession(Exchange exchange, long endNanos) {
         if (exchange.header("Authorization") == null) {

@@ -17,7 +17,9 @@ public final class EventSubscriber {
     private final ByteArrayOutputStream queue = new ByteArrayOutputStream();
     private boolean writing;
 
-    /** The session, if the client is a manager and so also receives sales. */
+    /**
+     * The hash of the client's session token if the client is a manager; otherwise empty. Only managers receive sales.
+     */
     final Optional<Value.Bytes> managerSession;
     /** The position of the last recorded sale and the last voided sale that were sent to the client. */
     volatile EventId position;
@@ -50,7 +52,10 @@ public final class EventSubscriber {
         }
     }
 
-    /** Writes the queue, unless a write is in progress: its completion then writes the rest. */
+    /**
+     * Writes the queued bytes to the client. If a write is already in progress, this method does nothing, and is called
+     * again when that write completes.
+     */
     private synchronized void write() {
         boolean last = done.isDone();
         if (writing || (queue.size() == 0 && !last)) {

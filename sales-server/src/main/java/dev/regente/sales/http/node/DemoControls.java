@@ -18,9 +18,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that talks to its peers. To
- * them that looks like a frozen process, and it works on every operating system. A killed node cannot restart itself.
- * Instead, a running node prints {@code demo restart N} to standard output, and the program that started the nodes
- * reads that line and restarts node N.
+ * the peers the node then looks like a frozen process. Unlike SIGSTOP, this works on every operating system. A killed
+ * node cannot restart itself. Instead, a running node prints {@code demo restart N} to standard output, and the program
+ * that started the nodes reads that line and restarts node N.
  */
 public final class DemoControls {
     private static final String NAME = "demo";
@@ -57,7 +57,10 @@ public final class DemoControls {
         return pages;
     }
 
-    /** Returns the kernel that blocks the event loop. The caller must attach it to the election. */
+    /**
+     * Returns the component that blocks the event loop during a pause. The caller must attach it to the node's
+     * election, which owns that loop.
+     */
     public Attachment<?> attachment() {
         return attachment;
     }
@@ -92,7 +95,10 @@ public final class DemoControls {
         supervisor.flush();
     }
 
-    /** A kernel that deliberately blocks the node's event loop, which real kernels must never do. */
+    /**
+     * A state machine (kernel) that runs on the event loop and deliberately blocks it, which other kernels must never
+     * do.
+     */
     private final class PauseKernel implements Kernel<Value> {
         @Override
         public void on(Event<Value> event, Host<Value> host) {

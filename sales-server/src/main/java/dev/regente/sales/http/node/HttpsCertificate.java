@@ -61,7 +61,7 @@ public final class HttpsCertificate implements AutoCloseable {
         return factory;
     }
 
-    /** Calls the listener with the current context now, and with each new one later. */
+    /** Adds a listener, which is called at once with the current SSL context, and again after each reload. */
     public void addListener(Consumer<SSLContext> listener) {
         listeners.add(listener);
         listener.accept(current.context());

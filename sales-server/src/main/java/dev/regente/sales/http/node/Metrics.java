@@ -31,8 +31,8 @@ public final class Metrics {
     private static final String DROPPED = "regente.http.dropped";
 
     /**
-     * The refusal reasons that alerts may watch. They are exported from the start, so that the first occurrence shows
-     * as an increase.
+     * The reason codes of error responses that operators may alert on. Their counters are exported as 0 from startup,
+     * so that Prometheus sees the first error as an increase.
      */
     private static final List<String> EXPORTED_REASONS = List.of(
             "busy",

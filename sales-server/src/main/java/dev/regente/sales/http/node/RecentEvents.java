@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The latest election events on this node, for clients that watch it. Only a limited number of events is kept.
- * Thread-safe.
+ * The latest election events on this node, for HTTP clients that monitor the node. Only a limited number of events is
+ * kept. Thread-safe.
  */
 public final class RecentEvents {
     private static final int CAPACITY = 200;
@@ -45,7 +45,9 @@ public final class RecentEvents {
         }
     }
 
-    /** Returns the last {@code limit} events after this number that are still kept, the oldest first. */
+    /**
+     * Returns the last {@code limit} retained events whose sequence number is above {@code number}, the oldest first.
+     */
     public synchronized List<Line> listAfter(long number, int limit) {
         List<Line> found = lines.stream().filter(line -> line.number() > number).toList();
         return found.subList(Math.max(0, found.size() - limit), found.size());

@@ -15,9 +15,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides which node answers a request. The coordinator answers its requests directly. Other nodes redirect the client
- * to the coordinator or forward the request there. With {@code stale=true}, a follower answers reads itself and states
- * the age of its data.
+ * Decides which node answers a request. The coordinator (the elected leader) answers the requests that it receives.
+ * Other nodes redirect the client to the coordinator or forward the request there. With {@code stale=true}, a follower
+ * answers reads itself and states the age of its data.
  */
 public final class CoordinatorRouter {
     /** The header with the age of the data in milliseconds. */
@@ -181,7 +181,10 @@ public final class CoordinatorRouter {
                         .isPresent();
     }
 
-    /** Retries an abandoned request on the new coordinator if it is idempotent, and otherwise fails it. */
+    /**
+     * Handles a failure to forward a request. If the coordinator changed meanwhile and the request is idempotent, sends
+     * the request to the new coordinator; otherwise the request fails.
+     */
     private CompletableFuture<Void> handleForwardFailure(Request request, Throwable failure) {
         if (failure instanceof RequestForwarder.CoordinatorMoved) {
             return request.isRepeatable()

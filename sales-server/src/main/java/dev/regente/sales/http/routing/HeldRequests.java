@@ -37,7 +37,7 @@ final class HeldRequests {
         }
     }
 
-    /** Creates an empty set of requests, which will resume on {@code threads}. */
+    /** Creates an instance that holds no requests yet. Held requests will resume on {@code threads}. */
     HeldRequests(SalesLog log, Executor threads) {
         this.log = log;
         this.threads = threads;

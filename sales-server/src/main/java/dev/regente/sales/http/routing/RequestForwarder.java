@@ -36,8 +36,8 @@ public final class RequestForwarder {
     public static final String SECRET_HEADER = "Regente-Forwarded-By";
 
     /**
-     * The maximum number of forwards. More than one is needed if all nodes share the address of a proxy, which may pick
-     * any of them.
+     * How often one request may be forwarded. Several hops are needed if all nodes advertise the address of one proxy,
+     * because the proxy may pass the request to any node.
      */
     private static final int MAX_HOPS = 9;
 
@@ -224,7 +224,10 @@ public final class RequestForwarder {
                         detail + "; repeat the request with the same id to learn whether it succeeded");
     }
 
-    /** Returns the URI to forward to. HTTP servers accept characters in queries that HTTP clients reject. */
+    /**
+     * Returns the URI to forward to. Fails with status 400 if the query has characters that the HTTP server accepted,
+     * but that are illegal in a {@link URI}.
+     */
     private static URI buildTargetUri(Exchange exchange, URI coordinator) {
         try {
             return URI.create(CoordinatorRouter.toBaseUrl(coordinator) + exchange.path() + buildQuery(exchange));

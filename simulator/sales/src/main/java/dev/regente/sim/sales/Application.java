@@ -38,12 +38,12 @@ abstract class Application implements Kernel<Void> {
     private final ArrayDeque<Notice> onDurable = new ArrayDeque<>();
     private final ArrayDeque<Long> tickets = new ArrayDeque<>();
 
-    /** Adds the application's content to a saved state; by default there is none. */
+    /** Returns {@code state} with the subclass's own data added. By default nothing is added. */
     Value.Rec withContent(Value.Rec state) {
         return state;
     }
 
-    /** Restores what {@link #withContent} added. */
+    /** Restores the data that {@link #withContent} added to {@code state}. */
     void restoreContent(Value.Rec state) {}
 
     final Position position() {
@@ -74,7 +74,7 @@ abstract class Application implements Kernel<Void> {
                 : Optional.empty();
     }
 
-    /** Advances the applied position to this entry. Returns false if it was already applied. */
+    /** Advances the applied position to {@code next}. Returns false if that entry was already applied. */
     final boolean advance(Position next) {
         if (next.index() <= applied.index()) {
             return false;
@@ -97,7 +97,7 @@ abstract class Application implements Kernel<Void> {
         return true;
     }
 
-    /** Writes the state, and publishes this notice once it is durable. */
+    /** Writes the application's state to disk, and publishes the notice {@code then} once the write is durable. */
     final void persist(Notice then, Host<Void> host) {
         tickets.add(host.persist(STORE, withContent(createStateRecord("state"))));
         onDurable.add(then);

@@ -28,15 +28,21 @@ record RandomWorkload(
     enum Action {
         /** A node gets a new highest token. */
         NEW_TOKEN,
-        /** A node gets a token at or below the highest, or its holder gets it again. */
+        /**
+         * A random token up to one above the highest so far is granted. If a node already holds that token, the same
+         * node gets it again.
+         */
         ANY_TOKEN,
         /** A node's token is revoked. */
         END_LEAD,
-        /** A client proposes, mostly to a serving node, and sometimes repeats an earlier proposal. */
+        /**
+         * A client proposes a log entry, usually to a node that accepts proposals, and sometimes repeats an earlier
+         * proposal.
+         */
         PROPOSE,
         /** A client makes a linearizable read. */
         READ,
-        /** A serving node is asked to transfer leadership to some node. */
+        /** A leader is asked to transfer leadership to some node. */
         HAND_OFF,
         /** A process crashes, and restarts later. */
         CRASH,
@@ -50,7 +56,7 @@ record RandomWorkload(
         FAIL_DISK,
         /** One process is paused for a while. */
         PAUSE,
-        /** The disk of one node, always the same in a run, is restored from an older copy. */
+        /** The disk of one node is restored from an older copy. It is the same node throughout a run. */
         RETURN_DISK
     }
 
@@ -70,7 +76,7 @@ record RandomWorkload(
             .with(Action.FAIL_DISK, 1)
             .with(Action.PAUSE, 2);
 
-    /** A workload in which leadership changes every few messages, and processes crash as often. */
+    /** A workload in which leadership changes every few messages, and processes crash frequently. */
     static final RandomWorkload DUELS = MIXED.withTiming(4_000, 30_000)
             .with(Action.NEW_TOKEN, 25)
             .with(Action.ANY_TOKEN, 10)
@@ -110,7 +116,7 @@ record RandomWorkload(
             .with(Action.CUT, 15)
             .with(Action.PROPOSE, 50);
 
-    /** A workload in which coordinators copy entries from nodes that have promised a higher term in the meantime. */
+    /** A workload in which coordinators copy entries from nodes that have meanwhile accepted a higher term. */
     static final RandomWorkload LATE_FETCHES = DUELS.withBatchSize(4)
             .with(Action.ISOLATE, 5)
             .with(Action.CUT, 20)

@@ -22,7 +22,8 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks the safety properties of the replicated log during a simulation. The names are those of the TLA+ model.
+ * Checks the safety properties of the replicated log during a simulation. The properties have the same names as in the
+ * project's TLA+ specification of the log.
  *
  * <ul>
  *   <li>{@code Agreement}: each committed index has one entry.
@@ -35,8 +36,8 @@ import java.util.function.BooleanSupplier;
  *   <li>{@code Linearizable}: a confirmed read sees everything that was acknowledged before it.
  * </ul>
  *
- * <p>The checker does not require that no copy of a committed entry is ever truncated, because that is false. A slow
- * node may follow a stale coordinator, and truncate a copy that never counted towards the majority.
+ * <p>A single copy of a committed entry may legitimately be truncated, so the checker allows that: a slow node may
+ * follow a stale coordinator, and truncate a copy that never counted towards the majority.
  */
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";

@@ -20,8 +20,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Defines a cluster of replicas for exhaustive state-space search. The election guarantees only that each token has one
- * holder, so any node may get any token at any time. A serving node may be asked to write the next value.
+ * Defines a cluster of replicas for exhaustive state-space search. The leader election is modelled only by its
+ * guarantee that each token (term number) is granted to one node, so any node may get any token at any time. Clients
+ * may ask a leader that accepts proposals to append the next of a fixed number of values.
  */
 final class ReplicaCluster implements ExploredCluster {
     private final List<NodeId> nodes;
@@ -51,7 +52,8 @@ final class ReplicaCluster implements ExploredCluster {
         this.removed = Set.copyOf(removed);
         this.rejoins = rejoins;
         this.holders = holders.clone();
-        // The search fires timers at any moment, so fixed resend times cover every resend with fewer states.
+        // Use fixed resend intervals. The search lets a timer fire at any moment, so they cover the same behaviours as
+        // adaptive intervals, with fewer states.
         this.config = new ReplicaConfig(
                 ReplicaConfig.Timing.DEFAULTS,
                 new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024),

@@ -12,8 +12,7 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Makes the sales log's replica kernel available to {@code sim explore sales-replica}, which searches its states
- * exhaustively.
+ * Makes the replication protocol of the sales log available to the model checker, as {@code sim explore sales-replica}.
  */
 public final class ReplicaExplorable implements Explorable {
     @Override
@@ -27,7 +26,8 @@ public final class ReplicaExplorable implements Explorable {
     }
 
     /**
-     * Returns the bounds of the TLA+ model: three terms, two values, one crash, and writes that are durable at once.
+     * Returns the default bounds of the search, which equal those of the protocol's TLA+ specification: three terms,
+     * two values, one crash, and writes that are durable at once.
      */
     @Override
     public Bounds standard() {

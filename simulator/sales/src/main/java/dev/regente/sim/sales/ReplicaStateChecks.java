@@ -30,7 +30,7 @@ final class ReplicaStateChecks implements StateChecks {
      *
      * @param serves the node's term if it serves as the coordinator, and otherwise 0
      * @param excused whether the node's disk was lost or restored from a copy. Such a node is not required to hold the
-     *     committed entries, like the learner in the TLA+ model
+     *     committed entries
      */
     private record NodeSummary(long serves, List<Entry> log, ReplicaChecker.DiskContent disk, boolean excused) {}
 
@@ -66,7 +66,10 @@ final class ReplicaStateChecks implements StateChecks {
         return leads > 0 ? leads : kernel.rec("voter").num("obeyedTerm");
     }
 
-    /** Checks that a node truncates nothing that it published, and publishes entries one by one. */
+    /**
+     * Checks that a node never truncates entries that it has published as committed, and that it publishes entries in
+     * order and without gaps.
+     */
     @Override
     public BrokenProperty check(Step step) {
         long published = step.before().kernel() == null

@@ -7,8 +7,9 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.Set;
 
 /**
- * The simulator's system {@code replicas}, which tests the replicated log alone with a {@link WorstCaseElectionRun}.
- * The scenario's {@code workload.app} names the mix of requests and faults, which is a {@link RandomWorkload}.
+ * The system under test that scenarios select with the name {@code replicas}. It tests the replicated log alone with a
+ * {@link WorstCaseElectionRun}. The scenario's {@code workload.app} names the mix of requests and faults, which is a
+ * {@link RandomWorkload}.
  */
 public final class ReplicaSystem implements SystemUnderTest {
     @Override

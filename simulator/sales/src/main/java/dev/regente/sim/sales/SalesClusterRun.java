@@ -36,9 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The base class for simulations of complete sales nodes. Each node runs an election at the safety level {@code
- * tokens}, a replica and an application, wired together as in the server. Subclasses define the application, the
- * clients and the checks.
+ * The base class for simulations of complete sales nodes. Each node runs three parts, wired together as in the real
+ * server: a leader election with fencing tokens, a replica of the log, and an application that applies the log.
+ * Subclasses define the application, the clients and the checks.
  */
 abstract class SalesClusterRun implements Program, SystemRun {
     static final String ELECTION = "election";
@@ -46,7 +46,7 @@ abstract class SalesClusterRun implements Program, SystemRun {
 
     private static final ReplicaConfig.Limits LIMITS = new ReplicaConfig.Limits(8, 2_000, 256, 4, 64, 40, 8, 2_000);
 
-    /** The principal (the preferred leader) takes leadership back after it has been stable for this time. */
+    /** How long the preferred leader must have been running and reachable before it takes leadership back. */
     private static final long HOLD_DOWN_NANOS = 3_000_000_000L;
 
     final Scenario scenario;
@@ -180,14 +180,14 @@ abstract class SalesClusterRun implements Program, SystemRun {
                 .toList();
     }
 
-    /** Picks the node for a client's request, usually one that serves. */
+    /** Picks the node for a client's request, usually one that accepts proposals. */
     static NodeId chooseNode(World seen, Choices.Stream draw) {
         List<NodeId> serving = findServingNodes(seen);
         List<NodeId> among = serving.isEmpty() || draw.choose(8) == 7 ? seen.nodes() : serving;
         return among.get(draw.choose(among.size()));
     }
 
-    /** Returns the serving node with the newest term. */
+    /** Returns the node with the newest term among those that accept proposals. */
     @Override
     public final Optional<NodeId> leader(World seen) {
         return findServingNodes(seen).stream()

@@ -6,12 +6,15 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
-/** The simulator's system {@code sales-nodes}, which runs {@link SalesNodes}. */
+/**
+ * The system under test that scenarios select with the name {@code sales-nodes}. It simulates complete sales nodes; see
+ * {@link SalesNodes}.
+ */
 public final class SalesNodeSystem implements SystemUnderTest {
 
     private final Set<ReplicaRule> removed;
 
-    /** Creates the system with all rules. */
+    /** Creates a system whose replicas enforce all safety rules of the replicated log. */
     public SalesNodeSystem() {
         this(Set.of());
     }

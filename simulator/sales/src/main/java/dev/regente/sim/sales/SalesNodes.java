@@ -98,8 +98,8 @@ final class SalesNodes extends SalesClusterRun {
     }
 
     /**
-     * Checks progress after the faults have ended: keeps proposing on the agreed leader until one proposal is
-     * acknowledged.
+     * Checks progress after the faults have ended: repeatedly sends a proposal to the leader that all nodes agree on,
+     * until one proposal is acknowledged.
      */
     private void checkProgress(Simulation sim) {
         NodeId agreed = ElectionChecks.agreedLeader(sim, operator.voters(sim));

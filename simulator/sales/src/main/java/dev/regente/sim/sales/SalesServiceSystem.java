@@ -5,7 +5,10 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
-/** The simulator's system {@code sales-service}, which runs a {@link SalesService} and checks what its clients see. */
+/**
+ * The system under test that scenarios select with the name {@code sales-service}. It runs a {@link SalesService} and
+ * checks what its clients see.
+ */
 public class SalesServiceSystem implements SystemUnderTest {
     @Override
     public String name() {

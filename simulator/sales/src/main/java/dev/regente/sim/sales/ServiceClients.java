@@ -104,7 +104,10 @@ final class ServiceClients implements Checker {
         sim.at(untilNanos - AUDIT_BEFORE_END, s -> startAudit());
     }
 
-    /** Returns the sale that this request reads; empty for the total. */
+    /**
+     * Returns the id of the sale that the request with the number {@code request} reads, or an empty string if the
+     * request reads the total.
+     */
     String findSaleReadBy(long request) {
         Attempt attempt = waiting.get(request);
         return attempt == null ? "" : attempt.operation().sale();

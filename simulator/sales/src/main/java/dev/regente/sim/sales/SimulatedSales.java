@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * One simulated node's sales, kept by the real {@link SalesMachine}. The simulation uses one seller, one store, and one
- * manager who voids sales.
+ * The sales data of one simulated node. Commands are applied by the production state machine, {@link SalesMachine}. The
+ * simulation uses one seller, one store, and one manager who voids sales.
  */
 class SimulatedSales {
     private static final Cpf SELLER = new Cpf("12345678901");

@@ -100,7 +100,10 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         return List.of(checker, new ConvergenceChecker());
     }
 
-    /** Returns the checker without the check at the end, for runs that stop before the fault-free phase. */
+    /**
+     * Returns only the checker of the safety properties. It does not require convergence, and so suits runs that stop
+     * before the fault-free phase.
+     */
     Checker safetyChecker() {
         return checker;
     }
@@ -160,12 +163,12 @@ final class WorstCaseElectionRun implements Program, SystemRun {
         world = simulation;
     }
 
-    /** Returns the latest end of the phase with faults. */
+    /** Returns the simulated time by which the last random action has started. */
     long faultPhaseEndNanos() {
         return mix.steps() * mix.maxIntervalMicros() * MICRO;
     }
 
-    /** Returns the latest end of the run. */
+    /** Returns the simulated time at which the run ends. */
     long untilNanos() {
         return faultPhaseEndNanos() + 2 * mix.maxFaultMicros() * MICRO + FAULT_FREE_NANOS;
     }
@@ -246,8 +249,8 @@ final class WorstCaseElectionRun implements Program, SystemRun {
     }
 
     /**
-     * Gives a new token to the given node. A token that was given before goes to its first holder again, because each
-     * token has one holder.
+     * Grants {@code token} to {@code node}. If the token was granted before, its first holder gets it instead, because
+     * each token has only one holder.
      */
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);

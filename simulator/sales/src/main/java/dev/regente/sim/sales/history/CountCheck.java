@@ -11,13 +11,14 @@ import java.util.function.ToLongFunction;
 
 /**
  * Checks the sale counts that clients received, in a history in which no sale is voided. A count must include every
- * sale recorded before it was requested, must exclude sales requested after it was answered, and must not be lower than
- * an earlier count. This check is cheap but incomplete: only a full linearizability search finds every wrong count.
+ * sale that was recorded before the client asked for the count. It must exclude sales submitted after the client
+ * received the count, and must not be lower than an earlier count. This check is cheap but incomplete: only a full
+ * linearizability search finds every wrong count.
  */
 final class CountCheck {
     /**
-     * For each sale, the earliest time at which a response proved it recorded. {@link #requested} has the start of the
-     * first request that may have recorded it. Both are sorted.
+     * For each sale, the earliest time at which a response proved that the sale was recorded. {@link #requested} holds,
+     * for each sale, the start time of the first request that may have recorded it. Both arrays are sorted.
      */
     private final long[] recorded;
 

@@ -12,16 +12,16 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Searches for a linearization: one order of concurrent requests in which every answer is right. The algorithm is Wing
- * and Gong's, with Lowe's cache of visited states. A request takes effect at one moment between its start and its
+ * Searches for a linearization: a sequential order of concurrent requests that explains every answer. The algorithm is
+ * Wing and Gong's, with Lowe's cache of visited states. A request takes effect at one moment between its start and its
  * answer. A request without an answer takes effect at any moment after its start, or never. If one request is answered
  * at the same instant at which another starts, the two count as concurrent.
  *
- * <p>The search runs on one thread, and depends only on its input. Its budget is the maximum number of partial orders
- * that it may visit. The result is exact unless the budget is exceeded, which the result then says. Time and memory
- * grow with the budget.
+ * <p>The search runs on one thread, and depends only on its input. It extends partial orders, which here are prefixes
+ * of a possible linearization. Its budget is the maximum number of partial orders that it may visit. If the budget is
+ * exceeded, the outcome is {@code UNKNOWN}; otherwise the result is exact. Time and memory grow with the budget.
  *
- * @param <S> the state of the object; an immutable value with {@code equals}
+ * @param <S> the state of the system that the requests act on; an immutable value with {@code equals}
  */
 final class Linearization<S> {
     /** The time of an answer that did not arrive. */
@@ -155,8 +155,8 @@ final class Linearization<S> {
     }
 
     /**
-     * Returns the requests that can come next: those that started before any remaining request was answered. Unanswered
-     * ones are last.
+     * Returns the requests that can come next: those that started before any remaining request was answered. Requests
+     * without an answer are sorted last.
      */
     private List<Integer> findCandidates() {
         List<Integer> candidates = new ArrayList<>();

@@ -3,11 +3,11 @@ package dev.regente.sim.sales.history;
 import java.util.Locale;
 
 /**
- * A request to the sales service and its answer, as one client saw them. Requests that certainly had no effect do not
- * belong in a history.
+ * A request to the sales service and its answer, as one client saw them. Requests that certainly had no effect must not
+ * be added to a {@link SalesHistory}.
  *
  * @param client the name of the client
- * @param sale the id of the sale; empty for a total
+ * @param sale the id of the sale; empty if the request asks for the total of all sales
  * @param cents the amount of the sale or the sum of a total; {@link #UNKNOWN_AMOUNT} if the answer does not contain it
  * @param count the number of sales in a total
  * @param startNanos the time of the request, in nanoseconds of a clock that all clients share

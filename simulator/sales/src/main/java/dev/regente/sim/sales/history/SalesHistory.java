@@ -13,16 +13,16 @@ import java.util.function.UnaryOperator;
  * sequential order of the requests explains every answer, and respects the order of requests that did not overlap. In a
  * linearizable history no acknowledged sale is lost or duplicated.
  *
- * <p>Sales are independent, so a history without totals is checked one sale at a time. A total reads all sales at one
- * moment, so a history with totals is also checked as a whole. That is too expensive for long histories, which
- * therefore record only the count of each total; see {@link CountCheck}.
+ * <p>Sales are independent, so a history without totals is checked one sale at a time. A request for the total reads
+ * all sales at one moment, so a history with totals is also checked as a whole. That check is too expensive for long
+ * histories. They therefore record only the number of sales in each total, which {@link CountCheck} checks cheaply.
  *
  * <p>Thread-safe. A check uses time and memory up to its budget, and reports if the budget was not enough.
  */
 public final class SalesHistory {
     /**
-     * The default budget of a check, which is the maximum number of partial orders to visit for each sale, and for the
-     * whole history.
+     * The default budget of a check, which is the maximum number of partial orders (prefixes of a possible sequential
+     * order) to visit. The budget applies separately to each sale and to the whole history.
      */
     public static final int BUDGET = 200_000;
 
@@ -45,7 +45,8 @@ public final class SalesHistory {
     /**
      * The result of a check, with details.
      *
-     * @param faults one line for each violation or undecided part, with its requests; empty if there is none
+     * @param faults one line for each violation, and for each search that exceeded the budget, with the requests
+     *     involved
      * @param tried the number of partial orders visited
      */
     public record Judgement(Outcome outcome, List<String> faults, long tried) {
