@@ -32,7 +32,7 @@ public final class BrowserEngine {
         String apply(String text);
     }
 
-    /** Creates the JavaScript object. */
+    /** Creates the global JavaScript object {@code regenteEngine}. */
     public static void main(String[] args) {
         RunSession session =
                 new RunSession(null, (run, answer) -> toFileName(run.scenario().name()));
@@ -92,7 +92,10 @@ public final class BrowserEngine {
                 .toString();
     }
 
-    /** Returns a function that answers {@code {"problem": ...}} instead of throwing an exception. */
+    /**
+     * Returns a function that calls {@code answer} and, if the input is invalid, returns {@code {"problem": ...}}
+     * instead of throwing an exception.
+     */
     private static JsFunction wrapErrorsAsJson(UnaryOperator<String> answer) {
         return text -> {
             try {

@@ -39,7 +39,7 @@ final class EngineCompiler {
         if (Files.exists(script)
                 && Files.exists(checksumFile)
                 && Files.readString(checksumFile).equals(checksum)) {
-            // Touch the script, or the launcher would consider it out of date and start another build.
+            // Touch the script, or the "regente" launcher script would consider it out of date and start another build.
             Files.setLastModifiedTime(script, FileTime.fromMillis(System.currentTimeMillis()));
             return;
         }

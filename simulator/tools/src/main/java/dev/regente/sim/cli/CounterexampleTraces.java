@@ -15,7 +15,7 @@ final class CounterexampleTraces {
     /**
      * Returns the model of the target, after checking that the model executes kernels (the nodes' state machines).
      *
-     * @throws IllegalArgumentException if the system has a bit-packed model, which has no kernels
+     * @throws IllegalArgumentException if the target has a hand-written model that executes no kernels
      */
     static KernelModel requireKernelModel(ExploreTarget target) {
         if (target.model() instanceof KernelModel model) {

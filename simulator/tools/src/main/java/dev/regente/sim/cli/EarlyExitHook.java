@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A shutdown hook that prints a message if the JVM exits while a command is running. Without it, a kernel that calls
- * {@code System.exit(0)} would look like a passing run: no output, and exit status 0. If the user interrupts an endless
- * run, the message names the source line that the kernel was executing.
+ * A shutdown hook that prints a message if the JVM exits while a command is running. Without it, a kernel (a simulated
+ * node's state machine) that calls {@code System.exit(0)} would look like a passing run: no output, and exit status 0.
+ * If the user interrupts an endless run, the message names the source line that the kernel was executing.
  */
 final class EarlyExitHook {
     private final PrintWriter err;

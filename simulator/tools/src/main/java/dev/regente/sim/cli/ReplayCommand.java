@@ -29,8 +29,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * {@code sim replay}: repeats a recorded run or a counterexample, in full, step by step, or with a different outcome
- * for one random choice.
+ * {@code sim replay}: repeats a recorded run or a counterexample of {@code sim explore}, in full, step by step, or with
+ * a different outcome for one random choice.
  */
 @Command(
         name = "replay",

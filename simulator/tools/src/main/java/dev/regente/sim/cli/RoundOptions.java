@@ -82,7 +82,7 @@ final class RoundOptions {
         return range == null ? Integer.MAX_VALUE : Integer.parseInt(range.replaceAll(".*\\.", ""));
     }
 
-    /** Prints the rounds if {@code --steps} was given. Returns true if that option was given. */
+    /** Prints the rounds if {@code --steps} was given. Returns whether they were printed. */
     boolean printRoundsIfRequested(Rounds rounds, PrintWriter out) {
         if (steps) {
             for (Round round : rounds.part(parseFirstRound(), parseLastRound())) {

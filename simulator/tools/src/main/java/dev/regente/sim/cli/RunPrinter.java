@@ -117,7 +117,8 @@ final class RunPrinter {
 
     /**
      * Lists the parts of a scenario that have no effect: faults and expectations after the end of the run, and
-     * properties of writes without a workload that writes. A run might pass only because these were never checked.
+     * expectations about stale writes when the workload never writes. A run might pass only because these were never
+     * checked.
      */
     private static List<String> describeIneffectiveParts(Scenario scenario) {
         Expect.Goals goals = scenario.expect().at(scenario.cluster().safety());

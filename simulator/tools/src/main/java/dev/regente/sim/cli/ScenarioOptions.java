@@ -28,8 +28,8 @@ final class ScenarioOptions {
     }
 
     /**
-     * Loads a scenario by its file name or bundled name, and applies the options to it. Prints notes and warnings to
-     * {@code err}.
+     * Loads a scenario by its file name or bundled name, and applies {@code --set} and {@code --seed} to it. Prints
+     * notes and warnings to {@code err}.
      *
      * @param unused the scenario keys that the command ignores, in addition to the key {@code sweep}
      */

@@ -59,7 +59,7 @@ public class SimCommand implements Callable<Integer> {
 
     /**
      * Runs a scenario as {@code sim run NAME} does, and returns the exit status. This bypasses the command-line parser,
-     * whose loading would take a third of the time of a short run.
+     * because loading the parser would take a third of the time of a short run.
      */
     public static int runScenario(String name, PrintWriter out, PrintWriter err) {
         return RunScenarioCommand.runWithDefaults(name, out, err);

@@ -108,7 +108,7 @@ abstract class SimSubcommand implements Callable<Integer> {
         return INVALID_INPUT;
     }
 
-    /** Runs a command that was created directly instead of by picocli, with these output streams. */
+    /** Runs a command that was created directly instead of by picocli, and prints to the given writers. */
     final int call(PrintWriter output, PrintWriter errors) {
         out = output;
         err = errors;

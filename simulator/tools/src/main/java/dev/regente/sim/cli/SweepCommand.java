@@ -112,7 +112,7 @@ final class SweepCommand extends SimSubcommand {
         List<ScenarioSetting> all = new ArrayList<>();
         settings.forEach(each -> all.add(ScenarioSetting.parse(each)));
         try {
-            // A valid sweep section is kept, because it is part of the digest from which the file names are derived.
+            // A valid sweep section is kept, because the names of the result files contain a hash that covers it.
             source.scenario(all);
         } catch (ScenarioException e) {
             YamlTree own = YamlTree.parse(source.name(), source.text()).get("sweep");

@@ -184,8 +184,8 @@ final class Timeline implements Checker {
     }
 
     /**
-     * Explains why no majority can be formed. Returns an empty string if a majority is connected or the algorithm needs
-     * none.
+     * Explains why no majority can be formed. Returns an empty string if a majority is connected or the algorithm does
+     * not need a majority.
      */
     private String describeMissingMajority() {
         int needed = voters / 2 + 1;

@@ -34,7 +34,8 @@ final class ViewOptions {
     private Path html;
 
     /**
-     * Throws if a page or a trace file was requested. Commands call this when they do not run a scenario to its end.
+     * Throws if a page or a trace file was requested. Commands that do not run a scenario to its end call this method,
+     * because both files show a whole run.
      */
     void rejectFileOptions(String why) {
         if (wantsFiles()) {

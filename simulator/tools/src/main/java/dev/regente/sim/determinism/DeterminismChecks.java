@@ -30,7 +30,7 @@ public record DeterminismChecks(Scenario scenario) {
     public record Result(String check, List<String> problems) {}
 
     /**
-     * Performs a twin run: runs the scenario twice in this JVM with the same seed, and compares the two runs event by
+     * Runs the scenario twice in this JVM with the same seed, and compares the two runs event by
      * event.
      */
     public Result twin() {
@@ -40,8 +40,8 @@ public record DeterminismChecks(Scenario scenario) {
     }
 
     /**
-     * Handles a sample of the events twice and compares the results. The second time, a new kernel restored from the
-     * saved state handles the event.
+     * Handles a sample of the events twice and compares the results. The second time, the event is handled by a new
+     * kernel (a node's state machine), restored from the state saved before the event.
      *
      * @param ppm the share of events to handle twice, in parts per million
      */
@@ -77,7 +77,7 @@ public record DeterminismChecks(Scenario scenario) {
         return SystemUnderTest.named(scenario.system()).open(scenario).program();
     }
 
-    /** Scans the byte code of all kernels that run at the start for sources of non-determinism. */
+    /** Scans the byte code of the nodes' initial kernels for sources of non-determinism. */
     public Result scanByteCode() {
         if (Algorithms.processName(scenario.cluster()).isPresent()) {
             return new Result("kernels' byte code (a program has none)", List.of());

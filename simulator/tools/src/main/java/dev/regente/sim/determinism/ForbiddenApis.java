@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The JDK APIs that a kernel must not use because they make runs non-deterministic, each with advice on what to use
- * instead.
+ * The JDK APIs that a kernel (a simulated node's state machine) must not use because they make runs non-deterministic,
+ * each with advice on what to use instead.
  */
 final class ForbiddenApis {
     private static final String TIME = "use host.now(), or a timer";
@@ -62,7 +62,7 @@ final class ForbiddenApis {
             createRule(
                     "java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap|Hashtable|EnumSet)", "hashCode", IDENTITY));
 
-    /** Matches calls like {@code Set.of} with at most one element: such a collection has only one order. */
+    /** Matches the descriptor of a {@code Set.of} call with at most one element, whose iteration order cannot vary. */
     private static final String AT_MOST_ONE = "\\((Ljava/lang/Object;)?\\).*";
 
     private static final String AT_MOST_ONE_PAIR = "\\((Ljava/lang/Object;Ljava/lang/Object;)?\\).*";

@@ -49,7 +49,7 @@ public record HostileTwin(Path javaHome) {
      * The entry point of the second JVM. Reads a scenario from standard input and prints each event. The arguments are
      * the values of {@code --kernel}.
      */
-    // The variable is unused, but the scenario can look up the programs only while they are open.
+    // The variable "programs" is never read, but it must stay open so that the run can find the --kernel programs.
     @SuppressWarnings("try")
     public static void main(String[] args) throws IOException {
         try (NamedPrograms programs = NamedPrograms.open(List.of(args))) {

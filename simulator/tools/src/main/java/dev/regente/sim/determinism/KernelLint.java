@@ -23,10 +23,10 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
 /**
- * Scans the byte code of a kernel, and of the classes that it uses, for sources of non-determinism: clocks, random
- * numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration order of hash collections.
- * Classes of the JDK and of the kernel API are skipped. A finding is a hint rather than a proof, because the scan is
- * static.
+ * Scans the byte code of a kernel (a simulated node's state machine), and of the classes that it uses, for sources of
+ * non-determinism: clocks, random numbers, threads, identity hashes, I/O, state shared between nodes, and the iteration
+ * order of hash collections. Classes of the JDK and of the kernel API are skipped. A finding is a hint rather than a
+ * proof, because the scan is static.
  */
 public final class KernelLint {
     static final String STATIC_STATE = "is static and can change: all nodes of a run share it, and so do runs";

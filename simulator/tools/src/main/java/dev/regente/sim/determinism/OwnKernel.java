@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Checks user-written kernels, which a scenario names by class, for non-determinism and for incompletely saved state.
+ * Checks user-written kernels (the state machines of simulated nodes), which a scenario names by class, for
+ * non-determinism and for incompletely saved state.
  */
 public final class OwnKernel {
     private OwnKernel() {}
@@ -50,10 +51,10 @@ public final class OwnKernel {
     }
 
     /**
-     * Rejects a kernel whose saved state is incomplete. The explorer would treat different states as equal, so its
+     * Rejects a kernel whose saved state is incomplete. The model checker would treat different states as equal, so its
      * result would prove nothing.
      *
-     * @param fresh a new kernel of the same node, which this method changes
+     * @param fresh a new kernel for the same node, into which this method restores the saved state
      * @param when describes when the state was saved, for the error message, such as "after the timer ROUND of n2"
      * @throws ScenarioException if a field is not saved or restored; the message names the fields
      */

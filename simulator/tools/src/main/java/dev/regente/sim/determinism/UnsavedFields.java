@@ -28,9 +28,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores. It restores a new kernel from
- * the saved state and compares the two kernels field by field. Static and {@code transient} fields are not compared,
- * nor are references to the {@link Host} and the {@link Setting}.
+ * Finds the fields of a kernel (a node's state machine) that its {@code save} leaves out or its {@code restore}
+ * ignores. This class restores a new kernel from the saved state and compares the two kernels field by field. Static
+ * and {@code transient} fields are not compared, nor are references to the {@link Host} and the {@link Setting}.
  */
 public final class UnsavedFields {
     /** The objects that are being compared, tracked to stop the recursion at reference cycles. */
@@ -42,7 +42,7 @@ public final class UnsavedFields {
      * Returns the names of the fields that differ, like {@code votes} or {@code round.granted}. The list is empty if
      * the whole state was restored.
      *
-     * @param fresh a new kernel of the same node, which this method changes
+     * @param fresh a new kernel for the same node, into which this method restores the saved state
      */
     public static List<String> of(Kernel<?> kernel, Kernel<?> fresh) {
         fresh.restore(kernel.save());

@@ -8,7 +8,8 @@ import java.util.List;
 
 /**
  * Compares theoretical message counts with simulated ones for three versions of the Bully algorithm: the textbook
- * version, Garcia-Molina's original of 1982, and a modified version with grants.
+ * version, Garcia-Molina's original of 1982, and a modified version in which the initiator grants leadership to the
+ * highest node that answers.
  */
 record BullyTheory(Comparison table, long seed) {
     private static final String BULLY = "bully";

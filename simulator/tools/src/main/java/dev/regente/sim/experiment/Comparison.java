@@ -45,7 +45,7 @@ final class Comparison {
         section = title;
     }
 
-    /** Returns an object that adds rows for this algorithm and number of nodes. */
+    /** Returns an object that adds rows for the given algorithm and number of nodes. */
     RowWriter forAlgorithm(String algorithm, int nodes) {
         return new RowWriter(rows, section, algorithm, nodes);
     }

@@ -172,7 +172,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
         }
     }
 
-    /** Measures the number of periods until a node that is down from the start is suspected. */
+    /** Measures the number of SWIM probe periods until a node that is down from the start is suspected. */
     private void compareSwim(int n) {
         IdealCluster world = IdealCluster.of("swim", n).withDownNodes(List.of(n));
         Sample periods = new Sample();

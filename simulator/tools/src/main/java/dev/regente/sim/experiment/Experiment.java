@@ -76,7 +76,7 @@ public interface Experiment {
     }
 
     /**
-     * Returns the experiment with this name.
+     * Returns the experiment with the given name.
      *
      * @throws IllegalArgumentException if there is none; the message lists all names
      */

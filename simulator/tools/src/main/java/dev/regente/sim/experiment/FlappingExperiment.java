@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Counts changes of leader while the highest of five nodes crashes and restarts repeatedly, for ten minutes. */
+/**
+ * Counts changes of leader while the preferred leader, which is the highest of five nodes, crashes and restarts
+ * repeatedly, for ten minutes.
+ */
 public final class FlappingExperiment implements Experiment {
     private static final int PREFERRED_LEADER = 5;
     private static final String SCENARIO = """

@@ -7,8 +7,8 @@ public enum Bound {
     /** The number of nodes, or 0 to use the number in the scenario. */
     NODES(0, "N", "Number of nodes."),
     /**
-     * The number of messages that may be lost. This matters mainly in a FIFO network, because in the others a message
-     * can stay undelivered forever anyway.
+     * The number of messages that may be lost. This matters mainly in a FIFO network, because in the other network
+     * models a message can stay undelivered forever anyway.
      */
     LOSSES(0, "N|any", "Lost messages (0); a set network has no such limit."),
     /** Number of messages that are delivered again. */
@@ -21,7 +21,7 @@ public enum Bound {
     WIPES(0, "N", "Crashes that lose the disk (0)."),
     /** The highest term. */
     TERMS(2, "N", "The highest term (2)."),
-    /** Number of timer expiries, over all timers; -1 for any number. */
+    /** The total number of timer expiries, or -1 for no limit. */
     TIMERS(-1, "N|any", "Timer expiries, over all nodes (any)."),
     /** The number of clock jumps. During an exploration, time advances only through these jumps. */
     TICKS(0, "N", "Clock jumps (0)."),
@@ -74,7 +74,7 @@ public enum Bound {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Returns the bound with this name. */
+    /** Returns the bound whose {@link #optionName} is {@code word}. */
     static Bound of(String word) {
         for (Bound bound : values()) {
             if (bound.optionName().equals(word)) {

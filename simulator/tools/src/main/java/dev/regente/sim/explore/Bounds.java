@@ -26,7 +26,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
     /** Bounds in which nothing is set, so that all defaults apply. */
     public static final Bounds NONE = new Bounds(Map.of(), null, List.of());
 
-    /** Checks and copies the arguments. */
+    /** Validates the value of each bound and makes immutable copies of the collections. */
     public Bounds {
         numbers = Collections.unmodifiableMap(new TreeMap<>(numbers));
         numbers.forEach((bound, number) -> {
@@ -51,7 +51,7 @@ public record Bounds(Map<Bound, Integer> numbers, Network network, List<String> 
         return new Bounds(more, network, without);
     }
 
-    /** Returns a copy with this network. */
+    /** Returns a copy with the given network model. */
     public Bounds with(Network other) {
         return new Bounds(numbers, other, without);
     }

@@ -40,7 +40,7 @@ public interface Explorable {
         return List.copyOf(found);
     }
 
-    /** Returns the system with this name, if there is one. */
+    /** Returns the system with the given name, or empty if there is no such system. */
     static Optional<Explorable> named(String name) {
         return all().stream().filter(each -> each.name().equals(name)).findFirst();
     }

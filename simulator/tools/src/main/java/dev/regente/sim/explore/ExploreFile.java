@@ -36,8 +36,8 @@ import java.util.function.BiConsumer;
  * @param violation the name of the violated property, followed by a colon and the details
  * @param begin the index of the initial state, from 0
  * @param steps the description of each step
- * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes did not yet
- *     stagger the start of their candidacies
+ * @param format the version of the file format: 2, or 1 for files from older releases, in which nodes started their
+ *     campaigns without the staggered delay that they use now
  */
 public record ExploreFile(
         String system,
@@ -69,7 +69,7 @@ public record ExploreFile(
         return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
     }
 
-    /** Creates a counterexample file from a finding in this model. */
+    /** Creates a counterexample file from a violation that a search found in {@code model}. */
     public static <S> ExploreFile of(
             String system, List<String> scenario, Bounds bounds, Model<S> model, Finding<S> finding) {
         int begin = 0;

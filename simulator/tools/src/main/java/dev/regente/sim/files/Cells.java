@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Splits the lines of a latency file or a link list into cells. Unlike in CSV, the separator is a pattern, so it can
- * also be a run of spaces.
+ * Splits the lines of a tabular data file, such as measured latencies or a list of network links, into cells. Unlike in
+ * CSV, the separator is a pattern, so it can also be a run of spaces.
  */
 final class Cells {
     private Cells() {}

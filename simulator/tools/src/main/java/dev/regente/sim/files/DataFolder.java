@@ -21,8 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Reads the data files that a scenario refers to, such as measured latencies or a list of links. A file is looked up in
- * the scenario's folder first, and then in the working directory. Each file is read only once, so that all runs of a
- * sweep use the same data. Thread-safe.
+ * the scenario's folder first, and then in the working directory. Each file is read only once, so that all runs of the
+ * scenario use the same data. Thread-safe.
  */
 public final class DataFolder implements DataFiles {
     private static final int MAX_BYTES = 100_000_000;
@@ -117,7 +117,10 @@ public final class DataFolder implements DataFiles {
         return text;
     }
 
-    /** Decodes a file as UTF-16 if it has that byte order mark, otherwise as UTF-8, and falls back to ISO 8859-1. */
+    /**
+     * Decodes a file as UTF-16 if it starts with a UTF-16 byte order mark, and otherwise as UTF-8. Falls back to ISO
+     * 8859-1 if decoding fails.
+     */
     static String decode(byte... bytes) {
         int mark = bytes.length < 2 ? 0 : ((bytes[0] & 255) << 8) | (bytes[1] & 255);
         Charset marked = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
 
 /**
  * Parses a file of measured latencies: one value per line, a column of a table, or the output of {@code ping}. The unit
- * may follow the number, or be given in the header or the scenario. Round-trip times are halved; these are replies to
- * {@code ping}, and columns whose header mentions a round trip. Comments, summary rows such as Total, empty cells and
- * lost probes are skipped.
+ * may follow the number, or be given in the header or the scenario. Round-trip times are halved to give one-way
+ * latencies; this applies to {@code ping} replies and to columns whose header mentions a round trip. Comments, summary
+ * rows such as Total, empty cells and lost probes are skipped.
  */
 final class MeasuredTimes {
     private static final BigDecimal HOUR = BigDecimal.valueOf(3_600_000_000_000L);
@@ -61,7 +61,7 @@ final class MeasuredTimes {
     private final String column;
     private final String unit;
     private boolean roundTrips;
-    /** Notes about skipped rows and lost probes, which are appended to the summary. */
+    /** Notes about skipped rows and lost probes, which {@link #summarize} appends to its result. */
     private String notes = "";
 
     /**
@@ -211,8 +211,8 @@ final class MeasuredTimes {
 
     /**
      * Rejects values such as 1,012 or 1.012 next to 980, where the separator could mark either thousands or decimals. A
-     * point usually marks decimals, so it counts as ambiguous only if the integers in the column are closer to the
-     * thousands reading: 12.345 next to 12 is accepted.
+     * point usually marks decimals, so it counts as ambiguous only if the column's integers are closer in size to the
+     * value read with a thousands separator. For example, 12.345 next to 12 is accepted as a decimal.
      */
     private void rejectAmbiguousSeparators(List<Row> rows, int columnIndex) {
         int largestWhole = rows.stream()
@@ -299,8 +299,8 @@ final class MeasuredTimes {
     }
 
     /**
-     * Returns the index of a value's unit in {@link #UNITS}. The unit after the number takes precedence, then that of
-     * the scenario, then that of the header.
+     * Returns the index of a value's unit in {@link #UNITS}. A unit written after the number takes precedence, then the
+     * unit given in the scenario, then a unit in the column header.
      */
     private int findUnit(int line, String cell, String title) {
         Matcher value = VALUE.matcher(cell);

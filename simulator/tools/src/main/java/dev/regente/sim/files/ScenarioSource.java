@@ -106,7 +106,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         return scenario(List.of());
     }
 
-    /** Parses the scenario with these settings, which override the text. */
+    /** Parses the scenario and applies {@code settings}, which override the values in the YAML text. */
     public Scenario scenario(List<ScenarioSetting> settings) {
         Scenario scenario = ScenarioYaml.read(name, text, settings, files);
         if (files != null && !files.texts().isEmpty()) {
@@ -124,7 +124,7 @@ public record ScenarioSource(String name, String text, DataFolder files) {
      * Returns warnings about cluster settings that the scenario's algorithm ignores. They are not errors, because
      * earlier releases accepted such scenarios.
      *
-     * @param scenario what {@link #scenario(List)} returned for these settings
+     * @param scenario the result of {@link #scenario(List)} for {@code settings}
      */
     public List<String> findIgnoredSettings(Scenario scenario, List<ScenarioSetting> settings) {
         Scenario.Cluster cluster = scenario.cluster();

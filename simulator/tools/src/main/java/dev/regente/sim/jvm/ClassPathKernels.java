@@ -10,7 +10,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.function.Function;
 
-/** Loads user-written kernels: Java classes from the class path, and external programs given with {@code --kernel}. */
+/**
+ * Loads user-written kernels (the state machines of simulated nodes): Java classes from the class path, and external
+ * programs given with {@code --kernel}.
+ */
 public final class ClassPathKernels implements KernelClasses {
 
     @Override
@@ -27,7 +30,8 @@ public final class ClassPathKernels implements KernelClasses {
             throw new ScenarioException(
                     "class " + name + " cannot be used: its static initializer threw " + e.getCause());
         } catch (LinkageError e) {
-            // For example, a class that it depends on is missing, or its name differs from the file name only in case.
+            // For example, the kernel depends on a missing class, or the kernel's class name differs from the file name
+            // only in case.
             throw new ScenarioException("class " + name + " cannot be used: " + e);
         } catch (ClassNotFoundException e) {
             throw new ScenarioException(

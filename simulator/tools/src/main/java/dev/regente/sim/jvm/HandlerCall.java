@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Tracks which event a thread's kernel is currently handling, so that a watchdog thread can detect a handler that never
- * returns. The cost for the handling thread is two plain writes per event.
+ * Tracks which event a simulated node's kernel (its state machine) is handling on a thread, so that a watchdog thread
+ * can detect a handler that never returns. The cost for the handling thread is two plain writes per event.
  */
 public final class HandlerCall implements HandlerObserver {
     /**

@@ -13,9 +13,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * A watchdog that limits how long a kernel may take to handle one event, so that an endless loop does not block the
- * caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread: after a timeout, that thread
- * keeps running until the JVM exits. The limit never changes the result of a run; it can only abort the run.
+ * A watchdog that limits how long a kernel (a simulated node's state machine) may take to handle one event, so that an
+ * endless loop does not block the caller for ever. Kernels run on a daemon thread, because Java cannot stop a thread:
+ * after a timeout, that thread keeps running until the JVM exits. The limit never changes the result of a run; it can
+ * only abort the run.
  *
  * <p>The limit is 30 seconds by default. The system property {@code regente.handler} overrides it, and 0 disables it.
  * Time during which the machine sleeps, or a debugger or the garbage collector suspends the JVM, does not count.

@@ -13,7 +13,7 @@ import java.util.function.IntFunction;
 public final class Workers implements AutoCloseable {
     private final ExecutorService threads;
 
-    /** Creates a pool with this number of threads. */
+    /** Creates a pool with {@code size} threads. */
     public Workers(int size) {
         threads = Executors.newFixedThreadPool(size, work -> {
             Thread thread = new Thread(work, "worker");
@@ -22,7 +22,10 @@ public final class Workers implements AutoCloseable {
         });
     }
 
-    /** Runs the tasks 0 to {@code count} - 1 and returns their results in this order. */
+    /**
+     * Calls {@code task} in parallel for each index from 0 to {@code count} - 1, and returns the results in index
+     * order.
+     */
     public <T> List<T> all(int count, IntFunction<T> task) {
         List<Callable<T>> tasks = new ArrayList<>();
         for (int i = 0; i < count; i++) {

@@ -68,7 +68,7 @@ final class ChildProcess implements AutoCloseable {
         return new EOFException("closed its standard input or output");
     }
 
-    /** Kills the process and its descendants, because it may be a wrapper script. */
+    /** Kills the process and its descendants, because the process may be only a wrapper script for the real program. */
     @Override
     public void close() {
         ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);

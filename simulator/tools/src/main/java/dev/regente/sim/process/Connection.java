@@ -12,9 +12,10 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /**
- * The connection to one process of an external kernel program. If the program has a twin (a second process that detects
- * non-determinism), each request goes to both and the replies are compared. Callers must hold this object's lock from a
- * request until its last reply. After a protocol violation the process is killed, and every later request fails.
+ * The connection to one process of an external program that implements a kernel (a simulated node's state machine). If
+ * the program has a twin (a second process that detects non-determinism), each request goes to both and the replies are
+ * compared. Callers must hold this object's lock from sending a request until they have read its last reply. After a
+ * protocol violation the process is killed, and every later request fails.
  */
 final class Connection implements AutoCloseable {
     /** The version of the protocol. */
@@ -66,7 +67,7 @@ final class Connection implements AutoCloseable {
         }
     }
 
-    /** Returns a request of this type, without other fields. */
+    /** Returns a request of the given {@code type}, without other fields. */
     static Value.Rec createRequest(String type) {
         return Value.rec("").with("type", type);
     }
@@ -115,7 +116,7 @@ final class Connection implements AutoCloseable {
         return createRequest("answer").with("answer", answer);
     }
 
-    /** Returns the effects of a reply. */
+    /** Returns the effects listed in a reply: the actions that the kernel requests, such as sending a message. */
     static List<Value> readEffects(Value.Rec reply) {
         return reply.has("effects") ? reply.seq("effects") : List.of();
     }

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Applies the effects that an external kernel returns, such as sending a message or starting a timer, to the
- * simulator's host.
+ * Applies the effects that an external kernel (a node's state machine running in another process) requests, such as
+ * sending a message or starting a timer, by calling the simulator's {@link Host}.
  */
 final class Effects {
     private static final int MAX_NAME = 200;

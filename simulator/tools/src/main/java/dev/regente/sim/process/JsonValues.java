@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Converts the JSON of the kernel protocol to a {@link Value} and back, without loss. JSON texts with the same meaning
- * give equal values, and a value gives one canonical text.
+ * Converts the JSON that the simulator exchanges with external programs to a {@link Value} and back, without loss. JSON
+ * texts with the same meaning give equal values, and each value has one canonical JSON text.
  *
  * <p>{@code Value} has no booleans, null or floating-point numbers, so these are represented as text values such as
  * {@code true}, {@code null} or {@code 0.5}, which are easy to read in a trace. To avoid ambiguity, a JSON string that
@@ -49,7 +49,7 @@ public final class JsonValues {
 
     private JsonValues() {}
 
-    /** Returns a string as a value. */
+    /** Converts a string to a value. */
     public static Value of(String text) {
         return Value.of(isLiteral(text) || text.startsWith("\"") ? "\"" + text : text);
     }
@@ -78,7 +78,8 @@ public final class JsonValues {
     }
 
     /**
-     * Creates a {@code $set} value. The items are sorted and duplicates removed, so that equal sets give equal values.
+     * Creates a set, which is written in JSON as an object with the single field {@code $set}. The items are sorted and
+     * duplicates removed, so that equal sets give equal values.
      */
     static Value createSet(List<Value> items) {
         Map<String, Value> sorted = new TreeMap<>();
@@ -86,7 +87,10 @@ public final class JsonValues {
         return createTagged("$set", List.copyOf(sorted.values()));
     }
 
-    /** Returns a {@code $tuple}, {@code $set} or {@code $map} with these items. */
+    /**
+     * Creates a collection of {@code items} whose kind is given by {@code tag}: {@code $tuple}, {@code $set} or {@code
+     * $map}.
+     */
     static Value createTagged(String tag, List<Value> items) {
         return new Value.Rec(tag, Map.of(ITEMS, new Value.Seq(items)));
     }
@@ -164,7 +168,8 @@ public final class JsonValues {
     /**
      * Reads one JSON value in UTF-8.
      *
-     * @throws IllegalArgumentException if the input is not valid JSON, or breaks a rule of the protocol
+     * @throws IllegalArgumentException if the input is not valid JSON, or misuses a reserved name (one that begins with
+     *     {@code $})
      */
     public static Value read(byte[] json) {
         try (JsonParser parser = JSON.createParser(json)) {

@@ -3,11 +3,11 @@ package dev.regente.sim.process;
 import java.io.IOException;
 
 /**
- * Describes how to start an external program that implements a kernel.
+ * Describes how to start an external program that implements a kernel (a simulated node's state machine).
  *
  * @param name the name of the program, for messages
  * @param starter starts a process with pipes for standard input and output
- * @param preamble the text that is sent to the process before the protocol begins; may be empty
+ * @param preamble the text that is sent to the process before the simulator's first request; may be empty
  * @param twin whether to check for determinism with a second process, which gets the same requests and must give the
  *     same replies
  * @param digest a hash of the program, which changes when the program changes

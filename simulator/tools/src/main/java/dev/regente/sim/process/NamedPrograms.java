@@ -97,8 +97,8 @@ public final class NamedPrograms implements AutoCloseable {
     }
 
     /**
-     * Creates the launch for a command line. The text is split at spaces outside quotation marks, and is not
-     * interpreted by a shell.
+     * Creates a {@link Launch} that runs the command line {@code text}. The text is split at spaces outside quotation
+     * marks, and is not interpreted by a shell.
      */
     private static Launch createCommandLaunch(String text) {
         List<String> words = new ArrayList<>();
@@ -176,7 +176,8 @@ public final class NamedPrograms implements AutoCloseable {
     }
 
     /**
-     * Returns a warning for each program that no scenario used, so that nobody assumes that the verdict applies to it.
+     * Returns a warning for each program that no scenario used, so that the user does not assume that the program was
+     * tested.
      */
     public List<String> describeUnusedPrograms() {
         return programs.keySet().stream()
@@ -190,7 +191,7 @@ public final class NamedPrograms implements AutoCloseable {
         programs.values().forEach(KernelProgram::close);
     }
 
-    /** Kills the processes. */
+    /** Kills the processes of all programs. */
     @Override
     public void close() {
         if (!options.isEmpty()) {

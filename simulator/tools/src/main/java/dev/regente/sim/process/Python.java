@@ -14,7 +14,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * A Python installation, used to run kernels that are written with the {@code regente.py} module.
+ * A Python installation, used to run kernels (the state machines of simulated nodes) that are written with the {@code
+ * regente.py} module.
  *
  * @param executable the path of the interpreter itself, not of a launcher such as {@code py} or a pyenv shim
  * @param prefix the directory that contains the installation's standard library
@@ -63,7 +64,7 @@ public record Python(Path executable, Path prefix) {
 
     /**
      * Returns the commands to try. On Windows, {@code python3} is usually a stub that opens the Microsoft Store, and
-     * fails the probe.
+     * {@link #probe} rejects it.
      */
     private static List<List<String>> listCandidateCommands(String named, boolean windows) {
         if (named != null && !named.isEmpty()) {

@@ -24,15 +24,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Converts Java records to values of the protocol for external kernels, and back. A record becomes a JSON object with
- * the record's simple name as its {@code $type} and one field per component. Components may be numbers, strings, node
- * ids, enums, {@link Value}s, arrays, collections, maps, optionals and other records. Only the classes given to the
- * constructor are ever instantiated. Thread-safe.
+ * Converts Java records to the JSON values that the simulator exchanges with external programs, and back. A record
+ * becomes a JSON object with the record's simple name as its {@code $type} and one field per component. Components may
+ * be numbers, strings, node ids, enums, {@link Value}s, arrays, collections, maps, optionals and other records. Only
+ * the classes given to the constructor are ever instantiated. Thread-safe.
  */
 public final class RecordValues {
     private final Map<String, List<Class<?>>> known = new TreeMap<>();
 
-    /** Creates a converter that reads the records and enums among these classes. */
+    /** Creates a converter that can instantiate the records and enums among {@code classes}. */
     public RecordValues(Collection<? extends Class<?>> classes) {
         for (Class<?> type : classes) {
             if (type.isRecord() || type.isEnum()) {
@@ -43,7 +43,7 @@ public final class RecordValues {
     }
 
     /**
-     * Returns an object as a value.
+     * Converts a Java object to a {@link Value}.
      *
      * @throws IllegalArgumentException if the object is or contains an object of an unsupported type
      */
@@ -103,7 +103,7 @@ public final class RecordValues {
     }
 
     /**
-     * Converts a value to an object of this type.
+     * Converts a value to an object of the given {@code type}.
      *
      * @throws IllegalArgumentException if the value does not fit the type; the message says why
      */

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * A proxy for a kernel that runs in an external process. To save round trips, the remote kernel is created and restored
- * lazily, just before it handles an event, and its saved state is cached until the next event.
+ * A proxy for a kernel (a node's state machine) that runs in an external process. To save round trips, the remote
+ * kernel is created and restored lazily, just before it handles an event, and its saved state is cached until the next
+ * event.
  */
 final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;
@@ -46,8 +47,8 @@ final class RemoteKernel implements Kernel<JsonMessage> {
     }
 
     /**
-     * Sends an event and applies the effects of all replies. If the host rejects an effect, the remaining ones are
-     * skipped.
+     * Sends an event to the external process, and applies the effects in its replies, such as sending a message, to
+     * {@code host}. If the host rejects an effect, the remaining ones are skipped.
      */
     private void sendEventAndApplyEffects(Value.Rec event, Host<JsonMessage> host) {
         RuntimeException refused = null;

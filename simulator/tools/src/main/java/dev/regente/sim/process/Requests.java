@@ -6,7 +6,9 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Converts a kernel's settings and events to the requests of the JSON kernel protocol. */
+/**
+ * Encodes a node's settings and events as JSON requests for a kernel (state machine) that runs in an external process.
+ */
 final class Requests {
     private Requests() {}
 

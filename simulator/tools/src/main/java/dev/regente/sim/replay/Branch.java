@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * An alternative course of a recorded run, in which one random choice has a different value. All earlier choices are
  * taken from the recording, and all later ones are drawn from a seed.
  *
- * @param event the number of the event
+ * @param event the number of the event at which the choice is made
  * @param label the label of the choice to change, or an empty string for the event's first choice
  * @param value the new value, as an offset from the smallest allowed value
  */
@@ -110,7 +110,9 @@ public record Branch(long event, String label, long value) {
         return made;
     }
 
-    /** Returns the choices of the current event, as {@code LABEL=VALUE}. */
+    /**
+     * Returns the random choices made at the most recent event of {@code run}, each formatted as {@code LABEL=VALUE}.
+     */
     public static List<String> formatChoices(Stepper run) {
         return findChoicesOfEvent(run).stream().map(RecordedChoice::toString).toList();
     }

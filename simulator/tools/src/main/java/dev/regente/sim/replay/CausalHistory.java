@@ -36,8 +36,8 @@ public final class CausalHistory {
      * Replays the run and returns sentences that describe the events leading to the violation, followed by the
      * violation itself. See {@link CausalStory}.
      *
-     * @param property the name of the violated property, which may also be that of a finding (a violation outside the
-     *     algorithm's assumptions)
+     * @param property the name of the violated property. The violation may also be a finding, that is, one that
+     *     occurred outside the algorithm's assumptions
      */
     public static List<String> explain(SystemUnderTest system, RunFile file, String property) {
         CausalHistory history =
@@ -51,7 +51,7 @@ public final class CausalHistory {
     }
 
     /**
-     * The size of a history.
+     * The size of a violation's causal history.
      *
      * @param past the number of events that causally precede the violation
      * @param steps the number of sentences in the explanation

@@ -17,9 +17,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * Builds the failure message of a simulation test. It contains the violation, the faults and an outline of the smallest
- * run with the same violation, the commands that replay the original and the shrunk run, and the details of the
- * election. Both runs are saved as files.
+ * Builds the failure message of a simulation test. It contains the violation, followed by the faults and an outline of
+ * the shrunk run (the smallest run found with the same violation). Then come the commands that replay the original and
+ * the shrunk run, and the election's events in detail. Both runs are saved as files.
  *
  * <p>The system property {@code regente.shrink} limits the time spent on shrinking; the default is ten seconds. All
  * failures in one JVM share a budget of six times that, because a property-testing tool that does its own shrinking
@@ -135,7 +135,7 @@ public final class FailureText {
         }
     }
 
-    /** Adds the faults and the outline of a run, and writes its page. */
+    /** Adds a run's faults and outline to {@code lines}, and writes its HTML page if {@link #withPage} was called. */
     private void addOutlineAndWritePage(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
         FailureOutline outline = new FailureOutline();

@@ -21,7 +21,8 @@ public final class GeneratedRun {
     private GeneratedRun() {}
 
     /**
-     * Runs a scenario with the seed and the system that it names, and throws {@link AssertionError} if the run fails.
+     * Runs a scenario with its own seed on the system under test that it names, and throws {@link AssertionError} if
+     * the run fails.
      */
     public static ScenarioRun.Outcome check(Scenario scenario) {
         return check(SystemUnderTest.named(scenario.system()), scenario);

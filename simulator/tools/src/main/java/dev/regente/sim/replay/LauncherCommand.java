@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * Formats {@code regente} commands that the user can copy from the screen into a shell. A command includes the path of
- * the launcher script, and the class path of the user's own classes, because users often set {@code REGENTE_CLASSPATH}
- * for a single command only.
+ * the launcher script, and sets {@code REGENTE_CLASSPATH} to the user's own classes, because that variable may not be
+ * set in the user's shell.
  */
 public final class LauncherCommand {
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
  */
 public final class Shrinker {
     /**
-     * The number of random runs to try after each simplification, because the old random choices seldom reproduce the
-     * failure in the new scenario.
+     * The number of random runs to try after each simplification, because the recorded random choices seldom reproduce
+     * the failure in the new scenario.
      */
     private static final int RANDOM_TRIES = 8;
     /** Number of random runs of the same scenario to try, to find one with fewer events. */
@@ -66,7 +66,8 @@ public final class Shrinker {
     private BooleanSupplier mayContinue = () -> true;
     private Consumer<Progress> listener = progress -> {};
     /**
-     * Whether findings count as failures. A finding is a violation that occurred outside the algorithm's assumptions.
+     * Whether findings count as violations of {@link #property}. A finding is a violation that occurred outside the
+     * algorithm's assumptions.
      */
     private boolean acceptsFindings;
 
@@ -79,7 +80,8 @@ public final class Shrinker {
     private final Map<Scenario, Integer> nonDefaultSettingCounts = new HashMap<>(); // only used for lookups
 
     /**
-     * The scenarios and seeds that were already tried. They are not retried, because the best run only gets smaller.
+     * The scenarios and seeds that were already tried. They are not retried: a run that was rejected once cannot be
+     * smaller than a later best run.
      */
     private final Set<List<Object>> tried = new HashSet<>(); // only used for lookups
 
@@ -249,8 +251,8 @@ public final class Shrinker {
     // ------------------------------------------------------------------ tries
 
     /**
-     * Tries a scenario with the best run's random choices, then with the simplest choices, then with new random ones.
-     * Returns true if one of these runs became the new best run.
+     * Tries a scenario with the random choices of the best (smallest failing) run so far, then with all choices set to
+     * zero, then with new random ones. Returns true if one of these runs became the new best run.
      */
     private boolean tryCandidate(Supplier<Scenario> candidate) {
         return tryCandidate(candidate, RANDOM_TRIES);
@@ -273,8 +275,8 @@ public final class Shrinker {
     }
 
     /**
-     * Extends the duration of a scenario. The best run ends at its violation, but a simpler run may need longer to
-     * violate the property.
+     * Extends the duration of a scenario. The smallest failing run so far ends at its violation, but a simpler run may
+     * need longer to violate the property.
      */
     private Scenario withExtraTime(Scenario scenario) {
         return best.atEnd() ? scenario : scenario.until(Math.max(scenario.untilNanos(), best.atNanos() + EXTRA_NANOS));

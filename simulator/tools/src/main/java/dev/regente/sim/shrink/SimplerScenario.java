@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * {@code ScenarioException} if the variant is not a valid scenario.
  */
 public final class SimplerScenario {
-    /** The simplest value of each setting, in the form of {@code sim run --set}. */
+    /** The simplest value of each setting, as {@code KEY=VALUE}. */
     public static final List<String> SETTINGS = List.of(
             "network.loss=0%",
             "network.duplicate=0%",
@@ -37,7 +37,7 @@ public final class SimplerScenario {
 
     private SimplerScenario() {}
 
-    /** Returns the scenario with these settings, such as {@code network.loss=0%}. */
+    /** Returns the scenario after applying {@code settings}, such as {@code network.loss=0%}. */
     public static Scenario with(Scenario scenario, List<String> settings) {
         return new ScenarioSource("the shrunk scenario", ScenarioYaml.write(scenario))
                 .scenario(settings.stream().map(ScenarioSetting::parse).toList());
@@ -51,8 +51,8 @@ public final class SimplerScenario {
     }
 
     /**
-     * Returns the scenario reduced to these nodes. Faults that name a removed node are dropped, except partitions, from
-     * whose groups the node is removed.
+     * Returns the scenario reduced to {@code nodes}. Faults that name a removed node are dropped, except partitions,
+     * from whose groups the node is removed.
      */
     public static Scenario withNodes(Scenario scenario, List<NodeId> nodes) {
         List<Fault> faults = new ArrayList<>();

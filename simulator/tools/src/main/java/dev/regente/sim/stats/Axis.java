@@ -11,10 +11,11 @@ import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
 
 /**
- * Maps the values of one varied parameter of a sweep to positions on a chart axis. Values with a common unit become
- * numbers in that unit. Other values are treated as categories and numbered from 1.
+ * Maps the values of one parameter that is varied in a sweep (a series of simulation runs) to positions on a chart
+ * axis. Values with a common unit become numbers in that unit. Other values are treated as categories and numbered from
+ * 1.
  *
- * @param name the key of the setting
+ * @param name the name of the parameter, such as {@code network.loss}
  * @param unit the unit of all values; {@code NONE} for plain numbers and categories
  * @param places the position of each value
  * @param names the categories at the positions 1, 2, ...; empty if the values are numbers
@@ -24,7 +25,7 @@ public record Axis(String name, Unit unit, Map<String, Double> places, List<Stri
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double PPB_PER_PERCENT = 1e7;
 
-    /** The units of settings. */
+    /** The units that a parameter's values can have. */
     public enum Unit {
         /** A number without a unit, or a category. */
         NONE("", "", text -> new BigDecimal(text).doubleValue()),

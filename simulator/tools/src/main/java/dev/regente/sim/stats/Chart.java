@@ -16,7 +16,7 @@ public final class Chart {
     private static final int PLOT_HEIGHT = 250;
     private static final int LINE_HEIGHT = 20;
     private static final int PADDING = 8;
-    /** The length of a series' line in the legend. */
+    /** The length in pixels of each sample line in the legend. */
     private static final int LEGEND_LINE_LENGTH = 36;
     /** The maximum width over which points of different series with the same x value are spread. */
     private static final double SPREAD = 32;
@@ -60,7 +60,7 @@ public final class Chart {
     private boolean logarithmicY;
     private String programVersion = RunFile.thisProgram();
 
-    /** Creates an empty chart. Its title may be empty, because a figure of a paper has a caption. */
+    /** Creates an empty chart. The title may be empty, for example if the chart will get a caption in a paper. */
     public Chart(String title, String x, String y) {
         this.title = title;
         this.xLabel = x;
@@ -94,12 +94,12 @@ public final class Chart {
         return add(new Series(name, points, false, true));
     }
 
-    /** Adds points with their intervals. */
+    /** Adds a series that is drawn as markers with confidence intervals. */
     public Chart addPoints(String name, List<Point> points) {
         return add(new Series(name, points, true, false));
     }
 
-    /** Adds points with their intervals, joined by a line. */
+    /** Adds a series that is drawn as markers with confidence intervals, joined by a line. */
     Chart addJoinedPoints(String name, List<Point> points) {
         return add(new Series(name, points, true, true));
     }
@@ -181,7 +181,7 @@ public final class Chart {
 
     /**
      * Returns the horizontal offset between points of different series with the same x value, so that none hides
-     * another. Returns 0 if the chart has a plain line.
+     * another. Returns 0 if any series is drawn without markers.
      */
     private double computeSeriesOffset(Scale x) {
         if (!series.stream().allMatch(Series::marked)) {

@@ -29,8 +29,8 @@ public record Interval(double estimate, double low, double high) {
     }
 
     /**
-     * Formats the interval like {@code 12.34 [12.1, 12.6]}, with as many digits as its width justifies. Returns a
-     * hyphen if the estimate is NaN.
+     * Formats the interval like {@code 12.34 [12.1, 12.6]}, with more decimal places the narrower the interval is.
+     * Returns a hyphen if the estimate is NaN.
      */
     @Override
     public String toString() {

@@ -19,7 +19,7 @@ public final class ResultTable {
     private final List<String> columns;
     private final List<List<Object>> rows = new ArrayList<>();
 
-    /** Creates an empty table with these columns. */
+    /** Creates an empty table with the given column names. */
     public ResultTable(String... columns) {
         this.columns = List.of(columns);
     }

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /**
- * Converts the result of a run to maps, lists and numbers, which are written as JSON by {@code sim run --json} and by
- * sweeps.
+ * Converts the result of a run to maps, lists and numbers, which are written as JSON by {@code sim run --json} and
+ * {@code sim sweep}.
  */
 public final class RunReport {
     /** Keys that every report has; the value is null if the run did not measure it. */
@@ -33,7 +33,7 @@ public final class RunReport {
 
     private RunReport() {}
 
-    /** Returns the report of an outcome. */
+    /** Converts the outcome of a run to a report. */
     public static Map<String, Object> of(ScenarioRun.Outcome outcome) {
         Map<String, Object> report = new LinkedHashMap<>();
         report.put("name", outcome.scenario().name());
@@ -95,7 +95,8 @@ public final class RunReport {
     }
 
     /**
-     * Counts the messages with these purposes; {@code counter} selects whether sent or delivered messages are counted.
+     * Counts the messages that served one of {@code purposes}; {@code counter} selects whether sent or delivered
+     * messages are counted.
      */
     public static long count(ScenarioRun.Outcome outcome, ToLongFunction<Traffic.Count> counter, Purpose... purposes) {
         return outcome.traffic().byType().entrySet().stream()

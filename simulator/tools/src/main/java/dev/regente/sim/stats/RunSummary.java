@@ -22,9 +22,10 @@ import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /**
- * Computes statistics over the results of a sweep. Each varied parameter of the sweep is called an axis, and each
- * combination of parameter values a point. The input has one JSON object (a row) per run, whose field {@code point}
- * holds that run's parameter values. Statistics are computed separately for each point.
+ * Computes statistics over the results of a sweep (many runs of one scenario, with different settings and seeds). Each
+ * varied parameter of the sweep is called an axis, and each combination of parameter values a point. The input has one
+ * JSON object (a row) per run, whose field {@code point} holds that run's parameter values. Statistics are computed
+ * separately for each point.
  */
 public final class RunSummary {
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -168,7 +169,10 @@ public final class RunSummary {
                 .toList();
     }
 
-    /** Removes the quotes that some values need in a scenario, such as names of classes. */
+    /**
+     * Removes the enclosing quotes and escapes from a parameter value. Some values, such as class names, must be quoted
+     * in a scenario file.
+     */
     public static String stripQuotes(String value) {
         return value.length() > 1 && value.startsWith("\"") && value.endsWith("\"")
                 ? value.substring(1, value.length() - 1).replaceAll("\\\\(.)", "$1")
@@ -199,8 +203,8 @@ public final class RunSummary {
     }
 
     /**
-     * Returns a row for each point and metric. The mean of a boolean metric is the share of true, with its Wilson
-     * interval.
+     * Returns a row for each point and metric. The mean of a boolean metric is the proportion of runs in which it is
+     * true, with a Wilson confidence interval.
      *
      * @param metrics the metrics to include; all if empty
      */
@@ -221,7 +225,8 @@ public final class RunSummary {
     }
 
     /**
-     * Returns a table that fits into a paper, with a row for each point and metric.
+     * Returns a table with only a few columns, narrow enough for a printed paper. It has a row for each point and
+     * metric.
      *
      * @param metrics the metrics to include; all if empty
      */
@@ -263,8 +268,8 @@ public final class RunSummary {
     }
 
     /**
-     * Returns warnings about metrics that some runs do not have, because the measured event never happened: their means
-     * are biased.
+     * Returns a warning for each metric that is missing from some runs because the measured event never happened in
+     * them. The mean of such a metric is biased.
      *
      * @param metrics the metrics to check; all if empty
      */
@@ -284,8 +289,8 @@ public final class RunSummary {
     }
 
     /**
-     * Returns the name of a chart series. For each axis it has the last part of the key with its value, or the name
-     * given to that value. Axes with only one value are left out.
+     * Returns the name of the chart series for {@code point}, such as {@code loss=1%, nodes=5}. A value that was
+     * renamed with {@link #rename} is shown by its new name. Axes with only one value are left out.
      */
     private String formatSeriesName(Map<String, String> point) {
         List<String> words = new ArrayList<>();

@@ -34,7 +34,7 @@ public class Sample {
         return size;
     }
 
-    /** Returns the number at this index, in the order of adding. */
+    /** Returns the number at {@code index}, in insertion order. */
     public double get(int index) {
         return values[Objects.checkIndex(index, size)];
     }

@@ -28,13 +28,13 @@ final class Svg {
         addPath("M" + formatPoint(fromX, fromY) + "L" + formatPoint(toX, toY), "stroke=\"" + colour + "\"");
     }
 
-    /** Adds a path with these attributes. */
+    /** Adds a {@code path} element with the given path data and attributes. */
     void addPath(String path, String attributes) {
         out.append("<path d=\"%s\" %s/>\n".formatted(path, attributes));
     }
 
     /**
-     * Adds a text.
+     * Adds a {@code text} element.
      *
      * @param anchor which part of the text is placed at (x, y): start, middle or end
      * @param degrees the clockwise rotation

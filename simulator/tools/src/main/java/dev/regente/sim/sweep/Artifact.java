@@ -35,8 +35,8 @@ public final class Artifact {
     private static final String CHECKSUMS = "SHA256SUMS";
     private static final List<String> FILES = List.of(README, SCENARIO, ROWS, TABLE, SUMMARY, ENVIRONMENT);
     /**
-     * The fields of a row that are labels rather than results: the program version, and the settings as the user wrote
-     * them.
+     * The fields of a run's JSON row that are labels rather than results: the program version, and the settings as the
+     * user wrote them.
      */
     private static final List<String> LABELS = List.of("regente", "point");
 
@@ -190,7 +190,7 @@ public final class Artifact {
     }
 
     /**
-     * Describes the first difference in the results of a run.
+     * Describes the first difference between the published and the repeated result of one run.
      *
      * @param labels receives the names of the {@link #LABELS} fields that differ; these do not count as a difference
      */

@@ -46,8 +46,8 @@ public final class Fairness {
     }
 
     /**
-     * Returns the warning for an unfair comparison, given the names of the advantaged side and of the side that waits
-     * for its timeout.
+     * Returns the warning for an unfair comparison. {@code advantaged} names the algorithm that notices closed
+     * connections, and {@code waiting} names the algorithm that waits for a timeout.
      */
     public static String formatWarning(String advantaged, String waiting) {
         return "only " + advantaged + " notices the closed connections of a crash, partition or cut, while " + waiting

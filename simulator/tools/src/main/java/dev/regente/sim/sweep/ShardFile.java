@@ -25,9 +25,10 @@ import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
- * The results file of one shard (one part of a sweep). It has a header line, then one row per run in order of
- * completion. Each line ends with a tab and its checksum. The file is append-only, so a killed process leaves complete
- * rows and at most one partial row, which the next process truncates before it resumes. Thread-safe.
+ * The results file of one shard, which is one part of a sweep (many runs of one scenario). It has a header line, then
+ * one row per run in order of completion. Each line ends with a tab and its checksum. The file is append-only, so a
+ * killed process leaves complete rows and at most one partial row, which the next process truncates before it resumes.
+ * Thread-safe.
  */
 final class ShardFile implements AutoCloseable {
     private static final String FORMAT = "regente-sweep 1";
@@ -111,7 +112,7 @@ final class ShardFile implements AutoCloseable {
     record Content(Head head, List<Row> rows, long bytes) {}
 
     /**
-     * Opens or creates a file, and truncates a partial row of a killed process.
+     * Opens or creates a file, and removes the partial last row that a killed process may have left.
      *
      * @throws IllegalArgumentException if the file belongs to another sweep or shard, is damaged, or another process
      *     writes it

@@ -24,8 +24,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * Defines which scenario and seed each run of a sweep uses. A sweep varies some settings, called axes. Each combination
- * of their values is a point, and all points together are the grid.
+ * Defines which scenario and seed each run of a sweep uses. A sweep runs one scenario many times and varies some of its
+ * settings, called axes. Each combination of their values is a point, and all points together are the grid.
  *
  * <p>Runs are numbered from zero: the seed varies fastest, then the last axis, then the one before it. Run {@code i}
  * depends only on the scenario, the grid and {@code i}, not on how the sweep is split over cores or machines. Every
@@ -152,8 +152,8 @@ public final class SweepPlan {
     }
 
     /**
-     * Returns the axis with references to data files replaced by their content. Its points keep the file names as
-     * labels.
+     * Returns a copy of {@code axis} in which each value that refers to a data file holds the file's content instead.
+     * The labels of the values still show the file names.
      */
     private Sweep.Axis inlineDataFiles(Sweep.Axis axis) {
         Set<String> files =
@@ -193,7 +193,7 @@ public final class SweepPlan {
         return (int) sweep.points();
     }
 
-    /** Returns the number of the run with this seed at this point, or -1 if the sweep has no such seed. */
+    /** Returns the number of the run that uses {@code seed} at {@code point}, or -1 if the sweep has no such seed. */
     int findRunNumber(int point, long seed) {
         return seed < sweep.firstSeed() || seed > sweep.lastSeed()
                 ? -1

@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Formats the result of one run of a sweep as a line of JSON. The line holds the run's parameter values and its {@link
- * RunReport}, in which each list is replaced by its length.
+ * Formats the result of one run of a sweep (many runs of one scenario) as a line of JSON. The line holds the run's
+ * parameter values and its {@link RunReport}, in which each list is replaced by its length.
  */
 final class SweepRow {
-    // Uses Jackson's own double formatting: JDK versions differ in theirs, and merged files must be identical.
+    // Uses Jackson's own double formatting: the JDK's differs between versions, and the output must be identical on all
+    // of them.
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
             .build();

@@ -51,8 +51,8 @@ final class ElectionRecording extends Recording {
     private static final class Node {
         final DurableRecords disk = new DurableRecords(TermRecord.STORE);
         /**
-         * Maps the kernel's boot counter to the model's. The two differ after a process crashed before its boot counter
-         * was durable.
+         * Maps the node's boot counter (how often it has started) to the model's boot counter. The two differ after a
+         * process crashed before its boot counter was durable.
          */
         final Map<Integer, Integer> boots = new TreeMap<>();
         /**
@@ -102,7 +102,7 @@ final class ElectionRecording extends Recording {
 
     /**
      * Adds the step for a record that became durable. Adds nothing if the record leaves the state unchanged, or if the
-     * reply sent with it already represents that step.
+     * same event sent a vote or an acknowledgement, whose step already includes the write.
      */
     private void addRecordStep(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
         if (record.disk().replacing() || record.disk().returned()) {
@@ -122,7 +122,7 @@ final class ElectionRecording extends Recording {
         }
     }
 
-    /** Adds the leader's steps and the steps of the sent messages, in the order in which the kernel performs them. */
+    /** Adds the leader's steps and the steps of the sent messages, in the order in which the node performs them. */
     private void addLeaderSteps(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
         Node node = getOrCreateNode(o.node());
         long term = leader.num("leadTerm");

@@ -5,7 +5,10 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 import java.util.List;
 
-/** Records every event of a kernel without interpreting it, for use with a user-written TLA+ mapping. */
+/**
+ * Records every event of a kernel (a node's state machine) without interpreting it, for use with a user-written TLA+
+ * mapping.
+ */
 final class KernelRecording extends Recording {
     @Override
     void observe(Occurrence o, World world) {

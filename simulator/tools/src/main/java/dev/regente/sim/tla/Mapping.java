@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /**
  * A TLA+ model together with the module that maps the simulator's events to the model's steps. Trace validation checks
- * runs against it.
+ * that simulated runs are behaviours of the model.
  *
  * @param description a description of the model, for the report
  * @param files the text of each module, by the name of its file
@@ -156,7 +156,7 @@ public record Mapping(
     }
 
     /**
-     * Returns the bundled mapping for the kernels of a scenario.
+     * Returns the bundled mapping for a scenario's election algorithm.
      *
      * @throws ScenarioException if there is no such mapping, or its model does not describe the scenario
      */

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Observes one run and records its events in the form that a TLA+ model needs for trace validation. */
 abstract class Recording implements Checker {
-    /** The maximum number of events in one validation. TLC parses only a few thousand per second. */
+    /** The maximum number of events in one validation. The model checker TLC parses only a few thousand per second. */
     static final int MAX_EVENTS = 200_000;
 
     /**
@@ -22,7 +22,8 @@ abstract class Recording implements Checker {
      * @param text its line in the simulator's trace
      * @param steps the model's actions that correspond to the event, each as a list of its name and arguments; empty if
      *     TLC must find them
-     * @param fields further fields for the mapping, including {@code state}, the node's state after the event
+     * @param fields further fields that the TLA+ modules can read, including {@code state}, the node's state after the
+     *     event
      */
     record Event(
             long index, long atNanos, NodeId node, String text, List<List<Object>> steps, Map<String, Object> fields) {

@@ -196,8 +196,8 @@ final class RegisterRecording extends Recording {
     }
 
     /**
-     * Returns the events without the answers that no candidate used. Each event begins with a {@code Tick} step for the
-     * time elapsed since the previous one.
+     * Returns the events without the answers that no candidate used. Each event's list of steps begins with a {@code
+     * Tick} step for the time elapsed since the previous one.
      */
     @Override
     List<Event> events() {

@@ -76,8 +76,8 @@ public final class Tlc {
     private String run(Path directory, String module, int compilers, Consumer<Supplier<String>> onProgress)
             throws IOException {
         Path log = directory.resolve("tlc.log");
-        // Use a single worker, because each worker has its own TLCSet registers, and only a single-threaded search
-        // finds a shortest counterexample.
+        // Use a single worker, because the values that a module stores with TLCSet are not shared between workers, and
+        // only a single-threaded search finds a shortest counterexample.
         Process tlc = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx2g",

@@ -72,7 +72,7 @@ public final class TraceValidation {
     }
 
     /**
-     * Executes a run and records its events for the next {@link #check}.
+     * Executes a run and records its events for the next call of {@link #check}.
      *
      * @param simulation a function that executes the run with the given checker attached, and returns the outcome
      */

@@ -34,7 +34,7 @@ public final class ExploredTrace {
         this.fields = new TraceEvents(found.nodes());
     }
 
-    /** Converts a counterexample to a trace with this name. */
+    /** Converts a counterexample to a trace named {@code name}. */
     public static TraceFile of(String name, Counterexample found) {
         return new ExploredTrace(found).buildTrace(name);
     }
@@ -147,7 +147,7 @@ public final class ExploredTrace {
         };
     }
 
-    /** Records this event as the cause of the timers and writes that it started. */
+    /** Records the event for {@code step} as the cause of the timers and writes that the step started. */
     private void recordCauses(Step step) {
         String fired = step.event() instanceof Event.TimerFired<?> timer ? timer.timer() : "";
         step.after().timers().stream()

@@ -77,7 +77,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
 
     /**
      * Returns a ShiViz log. Vector clocks are recomputed, because ShiViz requires each node's clock to start at 1 and
-     * to skip no number.
+     * to advance without gaps.
      */
     private static String toShiViz(List<ObjectNode> events, List<Integer> nodes) {
         StringBuilder out = new StringBuilder("(?<event>.*)\\n(?<host>\\S*) (?<clock>\\{.*\\})\n\n");
@@ -236,7 +236,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         return text.replaceAll("[\\p{Cntrl}\\x{85}\\x{2028}\\x{2029}]+", " ");
     }
 
-    /** Removes characters that have a meaning in the notations. */
+    /** Removes characters that have a special meaning in Mermaid or PlantUML. */
     private static String stripMarkup(String text) {
         String kept =
                 toSingleLine(text).replaceAll("[;#<>{}\\\\%@`\"\\s]+", " ").strip();

@@ -19,8 +19,8 @@ import java.util.zip.GZIPOutputStream;
  */
 public final class PlaygroundPage {
     /**
-     * Identifies the HTML element that holds the compiled simulator. Only playground pages contain it, so it is used to
-     * recognize them.
+     * Identifies the HTML element that holds the compiled simulator. A file that contains this text is recognized as a
+     * playground page.
      */
     static final String ENGINE_ELEMENT = "id=\"engine\"";
 
@@ -91,7 +91,10 @@ public final class PlaygroundPage {
         return ViewerPage.encodeBase64(packed);
     }
 
-    /** Returns the page for {@link LiveServer}, which runs the simulation. */
+    /**
+     * Returns the page that {@link LiveServer} serves. It omits the compiled simulator, because the server runs the
+     * simulation.
+     */
     static String renderForServer(String title, String token) throws IOException {
         return render(title, "", token, "");
     }

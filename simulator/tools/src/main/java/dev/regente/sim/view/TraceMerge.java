@@ -155,7 +155,10 @@ public final class TraceMerge {
         }
     }
 
-    /** Sorts the events of a process and removes duplicates, as its files may be given in any order and repeatedly. */
+    /**
+     * Sorts the events of a process and removes duplicates, because the user may list its trace files in any order or
+     * more than once.
+     */
     private static void sortAndDeduplicateEvents(NodeProcess process) {
         Map<Long, ObjectNode> byNumber = new TreeMap<>();
         process.events.forEach(event -> byNumber.put(event.path("event").asLong(), event));

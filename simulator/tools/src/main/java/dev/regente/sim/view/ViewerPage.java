@@ -13,7 +13,7 @@ import java.util.zip.GZIPOutputStream;
 
 /**
  * An HTML file that shows a trace. It contains the style, the scripts and the trace, so it needs no network and can be
- * mailed. The trace is compressed and in base64, which has no character with a meaning in HTML: a trace cannot inject
+ * mailed. The trace is compressed and base64-encoded, so it contains no HTML special characters and cannot inject
  * markup.
  */
 public final class ViewerPage implements AutoCloseable {
@@ -63,7 +63,7 @@ public final class ViewerPage implements AutoCloseable {
         out.write(render(title, encodeBase64(packed)));
     }
 
-    /** Encodes as base64, in lines that editors can show. */
+    /** Encodes {@code content} as base64, split into lines that are short enough for text editors. */
     static String encodeBase64(ByteArrayOutputStream content) {
         return Base64.getMimeEncoder(LINE, new byte[] {'\n'}).encodeToString(content.toByteArray());
     }

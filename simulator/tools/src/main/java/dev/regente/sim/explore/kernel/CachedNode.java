@@ -31,7 +31,7 @@ final class CachedNode {
     /**
      * An outcome of an action at this node.
      *
-     * @param step the executed step, or null if the step is irrelevant to the property checks
+     * @param step the executed step, or null if it does not affect the property checks
      * @param remembered a cache of the results of the property checks, keyed by the checker state before the step
      */
     record Outcome(

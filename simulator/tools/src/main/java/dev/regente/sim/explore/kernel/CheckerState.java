@@ -3,8 +3,9 @@ package dev.regente.sim.explore.kernel;
 import dev.regente.sim.core.StableHash;
 
 /**
- * The state that the property checks or the simulated application carry from step to step: a record of lists, maps and
- * plain values. Two instances are equal if their hashes are.
+ * A value that the model checker carries from step to step, together with its hash. The value is the state of the
+ * property checks or of the simulated application, and is a record of lists, maps and plain values. Two instances are
+ * equal if their hashes are equal.
  */
 record CheckerState(Object what, long hash) {
     static CheckerState of(Object what) {

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param nodes the state of each node, in the order of {@link ExploredCluster#nodes}
  * @param messages the messages in flight
- * @param memory the state of the property checks; see {@link StateChecks}
+ * @param memory the history that the property checks have accumulated so far; see {@link StateChecks}
  */
 public record ClusterSnapshot(List<NodeState> nodes, List<Sent> messages, Object memory) {
     /** Copies the lists. */

@@ -41,7 +41,7 @@ public record Counterexample(
      * One action of the counterexample, with the messages that it received and sent.
      *
      * @param words the description of the action, as shown in a list of steps
-     * @param step the event on the node; null if the clocks jumped, which causes no event
+     * @param step what the action did on its node; null for a clock jump, which no node handles as an event
      * @param received the message that was received or lost; null if there was none
      * @param sent the messages that were sent, in order
      */
@@ -73,7 +73,10 @@ public record Counterexample(
 
     private static final class MessageTracker {
         private final KernelModel model;
-        /** The messages in flight, oldest first. In a SET network, all messages that were ever sent. */
+        /**
+         * The messages in flight, oldest first. If the network can redeliver messages, this list holds every message
+         * sent so far.
+         */
         private final List<NumberedMessage> waiting = new ArrayList<>();
 
         private long lastNumber;
@@ -113,7 +116,8 @@ public record Counterexample(
 
         /**
          * Finds the message that an action receives, and removes it from the messages in flight unless it can be
-         * delivered again. Among equal messages, picks the oldest or, in a SET network, the newest.
+         * delivered again. Among equal messages, picks the oldest or, if the network can redeliver messages, the
+         * newest.
          */
         private NumberedMessage takeReceivedMessage(KernelAction action) {
             NumberedMessage found = null;

@@ -18,12 +18,12 @@ public interface ExploredCluster {
         return List.of();
     }
 
-    /** Creates a kernel for this node. */
+    /** Creates a kernel for {@code node}; {@code restarted} is true if the node has run before. */
     Kernel<?> kernel(NodeId node, boolean restarted);
 
     /**
-     * Returns whether the kernel's {@code save} and {@code restore} are known to cover all its state. If not, the
-     * explorer verifies them at each step.
+     * Returns whether the kernel's {@code save} and {@code restore} are known to cover all its state. If not, the model
+     * checker verifies both methods at each step.
      */
     default boolean isSaveTested() {
         return true;
@@ -33,8 +33,8 @@ public interface ExploredCluster {
     StateChecks checks();
 
     /**
-     * Returns whether a kernel's state is within the bounds. States outside them are not explored, so a kernel that has
-     * left the bounds must never be able to return within them.
+     * Returns whether a kernel's state is within the exploration's limits, such as the highest term. States beyond the
+     * limits are not explored, so a kernel that has exceeded a limit must never be able to come back within it.
      */
     default boolean isWithinBounds(Kernel<?> kernel) {
         return true;

@@ -4,9 +4,9 @@ import dev.regente.sim.core.SplitMix64;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Computes 64-bit content hashes that are the same in every JVM. The hashes of messages must never change: they
- * determine the order in which messages are delivered before an exploration begins, and therefore the leader with which
- * a saved counterexample starts.
+ * Computes 64-bit content hashes that are the same in every JVM. The hash function must never change: the model checker
+ * delivers the nodes' startup messages in hash order, so a different function could elect a different initial leader
+ * and invalidate saved counterexamples.
  */
 final class Hash {
     private Hash() {}

@@ -5,8 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The messages in flight. The collection is immutable and sorted, so that equal sets of messages give equal states. It
- * is sorted by receiver and then by hash; in a FIFO network, by receiver, sender and order of sending.
+ * The messages in flight in one state of the model checker. The collection is immutable and sorted, so that equal sets
+ * of messages give equal states. It is sorted by receiver and then by hash; in a FIFO network, by receiver, sender and
+ * order of sending.
  */
 final class InFlightMessages {
     private static final int SPARE_CAPACITY = 16;
@@ -63,8 +64,8 @@ final class InFlightMessages {
     }
 
     /**
-     * Returns the messages that this node may receive next. Equal messages are listed once. In a FIFO network, only the
-     * oldest message of each link is listed.
+     * Returns the messages that {@code node} may receive next. Equal messages are listed once. In a FIFO network, only
+     * the oldest message of each link is listed.
      */
     List<Message> findDeliverable(int node) {
         List<Message> next = new ArrayList<>();

@@ -85,7 +85,7 @@ record InitialStates(KernelModel model, ExploredCluster cluster, Network network
     }
 
     private SystemState applyAction(SystemState state, KernelAction action) {
-        // Remove the message here, because a SET network keeps delivered messages and would deliver it forever.
+        // Remove the message here, because Network.SET keeps delivered messages, so deliverAll would never finish.
         boolean remains = network == Network.SET && action.message() != null;
         SystemState before = remains ? state.with(state.messages.without(action.message())) : state;
         Model.Outcome<SystemState> outcome = model.take(before, action).get(0);

@@ -18,8 +18,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The state space of a cluster of kernels within given bounds: its states, the actions possible in each, and their
- * outcomes.
+ * The model checker's state space for a cluster of kernels (the nodes' state machines) within given bounds: its states,
+ * the actions possible in each, and their outcomes.
  */
 // The limits are stored in an array that is indexed by the ordinal of the bound.
 @SuppressWarnings("EnumOrdinal")
@@ -229,7 +229,7 @@ public final class KernelModel implements Model<SystemState> {
         }
     }
 
-    /** Returns the action that starts a process on this node, connected to all running nodes. */
+    /** Returns the action that starts a process on {@code node}, connected to all running nodes. */
     KernelAction createStartAction(SystemState state, int node) {
         long connected = 0;
         for (int peer = 0; peer < size && cluster.reportsLinks(); peer++) {
@@ -283,8 +283,8 @@ public final class KernelModel implements Model<SystemState> {
     }
 
     /**
-     * Returns the action counters after one more action under this bound. Unlimited actions are not counted, because
-     * the count would make otherwise equal states differ.
+     * Returns the action counters after one more of the actions that {@code bound} limits. Unlimited actions are not
+     * counted, because the count would make otherwise equal states differ.
      */
     private byte[] countAction(SystemState state, Bound bound) {
         return bound != null && limits[bound.ordinal()] > 0
@@ -339,7 +339,7 @@ public final class KernelModel implements Model<SystemState> {
                 new ConcurrentHashMap<>());
     }
 
-    /** Returns the steps that an action may cause: one for each combination of choices of the kernel. */
+    /** Returns the steps that an action may cause: one for each combination of the kernel's random choices. */
     List<Step> computeSteps(SystemState state, KernelAction action) {
         return runner.get().computeSteps(state.node(action.node()).state, action);
     }

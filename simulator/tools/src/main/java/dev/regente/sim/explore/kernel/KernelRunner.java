@@ -13,7 +13,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Executes a kernel to compute the states that can follow from a node's state and an action. Not thread-safe. */
+/**
+ * Executes a kernel (a node's state machine) to compute the states that can follow from a node's state and an action.
+ * Not thread-safe.
+ */
 final class KernelRunner {
     private final ExploredCluster cluster;
     private final boolean slowDisk;
@@ -45,7 +48,7 @@ final class KernelRunner {
         return kernel;
     }
 
-    /** Returns the steps that an action may cause: one for each combination of choices of the kernel. */
+    /** Returns the steps that an action may cause: one for each combination of the kernel's random choices. */
     List<Step> computeSteps(NodeState before, KernelAction action) {
         NodeId node = cluster.nodes().get(action.node());
         NodeState withoutEvent =
@@ -173,7 +176,7 @@ final class KernelRunner {
      * Returns a kernel instance for the node. Unless the node has just started, the caller must restore the kernel's
      * state. One instance is reused for all states of a node if its {@code restore} is known to overwrite every field.
      */
-    // Kernels receive messages only from kernels of the same class.
+    // The cast is safe, because kernels receive messages only from kernels of the same class.
     @SuppressWarnings("unchecked")
     private Kernel<Object> obtainKernel(NodeId node, NodeState state) {
         boolean restarted = state.life() > 1;

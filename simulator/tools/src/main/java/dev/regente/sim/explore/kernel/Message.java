@@ -2,7 +2,7 @@ package dev.regente.sim.explore.kernel;
 
 /**
  * A message in flight between two nodes, which are given as zero-based indexes. Two messages are equal if their hashes
- * are.
+ * are equal.
  */
 record Message(int from, int to, Object content, String type, long hash) {
     @Override

@@ -11,14 +11,14 @@ import java.util.function.Predicate;
 /**
  * The state of one node: its process, clock, disk and connections. Immutable.
  *
- * @param up whether a process runs
+ * @param up whether the node's process is running
  * @param life the number of processes started on this node so far
  * @param wipes the number of disks lost on this node so far
  * @param copies how often the disk of this node was restored from an older copy
  * @param clock the local time in nanoseconds
- * @param kernel the saved state of the kernel; null if no process runs
+ * @param kernel the saved state of the node's kernel (its state machine); null if the node is down
  * @param timers the names of the running timers, sorted
- * @param durable the records on the disk by store, oldest first
+ * @param durable the records on the disk, oldest first, keyed by the name of the store (log) that holds them
  * @param pending the writes that are not durable yet, oldest first
  * @param tickets the number of writes that the current process has issued; each write is identified by its number,
  *     called a ticket
@@ -97,7 +97,7 @@ public record NodeState(
         return new NodeState(up, life, wipes, copies, clock, kernel, timers, more, rest, tickets, links);
     }
 
-    /** Returns the state after a connection to this peer opened or closed. */
+    /** Returns the state after the connection to {@code peer} opened or closed. */
     NodeState afterLinkChange(int peer, boolean connected) {
         long bits = connected ? links | (1L << peer) : (links & ~(1L << peer));
         return new NodeState(up, life, wipes, copies, clock, kernel, timers, durable, pending, tickets, bits);
@@ -107,7 +107,10 @@ public record NodeState(
         return new NodeState(up, life, wipes, copies, clock + nanos, kernel, timers, durable, pending, tickets, links);
     }
 
-    /** Returns the state after an event, from the kernel's saved state and the effects that its host recorded. */
+    /**
+     * Returns the state after an event, given the kernel's new saved state, the running timers, the pending writes and
+     * the latest write's ticket.
+     */
     NodeState afterEvent(Value saved, List<String> running, List<Write> writes, long lastTicket) {
         return new NodeState(up, life, wipes, copies, clock, saved, running, durable, writes, lastTicket, links);
     }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * The {@link Host} that kernels use during an exploration. It records a kernel's effects instead of performing them. It
- * also enumerates all combinations of the kernel's random choices, so that an event can be handled once for each
- * combination.
+ * The {@link Host} that kernels (the nodes' state machines) use during model checking. It records a kernel's effects
+ * instead of performing them. It also enumerates all combinations of the kernel's random choices, so that an event can
+ * be handled once for each combination.
  */
 final class RecordingHost implements Host<Object> {
     private static final int MAX_CHOICES = 256;
@@ -27,8 +27,8 @@ final class RecordingHost implements Host<Object> {
     long tickets;
 
     /**
-     * The value that each choice will return, set before the event. At the same index, {@link #choiceSizes} holds the
-     * choice's number of possible values and {@link #labels} its label.
+     * The value that each call of {@link #choose} will return while the next event is handled. At the same index,
+     * {@link #choiceSizes} holds the choice's number of possible values and {@link #labels} its label.
      */
     private final List<Integer> choices = new ArrayList<>();
 

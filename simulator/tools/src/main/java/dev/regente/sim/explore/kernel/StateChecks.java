@@ -24,14 +24,14 @@ public interface StateChecks {
         return null;
     }
 
-    /** Returns the memory after this step, and reports violations to {@code broken}. */
+    /** Returns the memory after {@code step}, and reports violations to {@code broken}. */
     Object after(Object memory, Step step, Consumer<BrokenProperty> broken);
 
     /**
      * Extracts the information about one node that {@link #judge} needs. The model checker calls this once for each
      * state of a node.
      *
-     * @param kernel the node's kernel in this state, or null if the node is down
+     * @param kernel the node's kernel (its state machine) in the state {@code node}, or null if the node is down
      */
     default Object fact(NodeState node, Kernel<?> kernel) {
         return null;
@@ -47,8 +47,8 @@ public interface StateChecks {
     }
 
     /**
-     * Returns the properties that are violated if the run ends with this memory. A run ends when no message, timer or
-     * write is pending.
+     * Returns the properties that are violated if a run ends with the given {@code memory}. A run ends when no message,
+     * timer or write is pending.
      */
     default List<BrokenProperty> checkFinalState(Object memory) {
         return List.of();

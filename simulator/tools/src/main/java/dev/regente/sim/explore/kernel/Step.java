@@ -9,7 +9,8 @@ import dev.regente.sim.explore.search.BrokenProperty;
 import java.util.List;
 
 /**
- * The result of executing one action on one node: the node's state before and after, and the effects of its kernel.
+ * The result of executing one action on one node: the node's state before and after, and the effects of its kernel (the
+ * node's state machine).
  *
  * @param event the event that the kernel handled; null if there was none
  * @param sent the messages sent, in order

@@ -13,7 +13,7 @@ public final class SystemState {
     final CheckerState checks;
     /** The state of the application. */
     final CheckerState application;
-    /** For each bound, how many of the actions that it limits have happened so far. */
+    /** How many actions of each limited kind, such as crashes, have happened so far; indexed by the limit's ordinal. */
     private final byte[] actionCounts;
 
     final long hash;
@@ -59,7 +59,7 @@ public final class SystemState {
         return changed;
     }
 
-    /** Returns a copy of the action counters, with the counter of this bound incremented. */
+    /** Returns a copy of the action counters, with the counter at index {@code bound} incremented. */
     byte[] copyCountsAndIncrement(int bound) {
         byte[] more = actionCounts.clone();
         more[bound]++;

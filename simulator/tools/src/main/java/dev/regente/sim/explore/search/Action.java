@@ -9,7 +9,7 @@ public interface Action {
     int node();
 
     /**
-     * Returns the zero-based index of the node that sent the received message, or -1 if the action receives no message.
+     * Returns the zero-based index of the sender if this action receives a message, or -1 otherwise.
      */
     int sender();
 

@@ -36,7 +36,7 @@ public final class BreadthFirst<S> {
     /**
      * Creates a search.
      *
-     * @param continueAfterViolation whether to continue after the level of the first violation
+     * @param continueAfterViolation whether to search deeper levels after a violation has been found
      * @param progress receives a progress message about once a second
      */
     public BreadthFirst(Model<S> model, Limits limits, boolean continueAfterViolation, Consumer<String> progress) {
@@ -51,7 +51,7 @@ public final class BreadthFirst<S> {
         return run(model.initial());
     }
 
-    /** Runs the search from these states in place of the initial ones. */
+    /** Runs the search from {@code starts} instead of from the model's initial states. */
     public SearchResult<S> run(List<S> starts) {
         String stopped;
         try (Workers workers = new Workers(limits.threads())) {

@@ -1,6 +1,6 @@
 package dev.regente.sim.explore.search;
 
-/** A violated property, and how it is violated. */
+/** A violation that the model checker found: the name of the property, and a description of what went wrong. */
 public record BrokenProperty(String property, String detail) {
     @Override
     public String toString() {

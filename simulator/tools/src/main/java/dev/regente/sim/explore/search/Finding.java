@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A violation and the steps that lead to it.
+ * A counterexample: a violation that a state-space search found, and the steps that lead to it.
  *
  * @param start the state before the first step
  */

@@ -29,27 +29,27 @@ public record Limits(int depth, long states, long bytes, long nanos, int threads
         }
     }
 
-    /** Returns a copy with another depth. */
+    /** Returns a copy with the given maximum path length. */
     public Limits withDepth(int limit) {
         return new Limits(limit, states, bytes, nanos, threads);
     }
 
-    /** Returns a copy with another number of states. */
+    /** Returns a copy with the given maximum number of states. */
     public Limits withStates(long limit) {
         return new Limits(depth, limit, bytes, nanos, threads);
     }
 
-    /** Returns a copy with another amount of memory. */
+    /** Returns a copy with the given memory limit. */
     public Limits withBytes(long limit) {
         return new Limits(depth, states, limit, nanos, threads);
     }
 
-    /** Returns a copy with another duration. */
+    /** Returns a copy with the given time limit. */
     public Limits withNanos(long limit) {
         return new Limits(depth, states, bytes, limit, threads);
     }
 
-    /** Returns a copy with another number of threads. */
+    /** Returns a copy with the given number of threads. */
     public Limits withThreads(int count) {
         return new Limits(depth, states, bytes, nanos, count);
     }

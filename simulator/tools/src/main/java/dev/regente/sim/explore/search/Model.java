@@ -17,7 +17,7 @@ public interface Model<S> {
 
     /**
      * Executes an action and returns its possible outcomes, one for each combination of random choices. Returns an
-     * empty list if every outcome would exceed a bound.
+     * empty list if every outcome would exceed a bound of the search.
      */
     List<Outcome<S>> take(S state, Action action);
 
@@ -46,10 +46,10 @@ public interface Model<S> {
                 : check(outcome.state()).stream().findFirst().orElse(null);
     }
 
-    /** Describes an action in this state, without its choices. */
+    /** Describes {@code action} as taken in {@code state}, leaving out the random choices that it makes. */
     String describe(S state, Action action);
 
-    /** Describes a state, with one line for each part of it. */
+    /** Describes a state, with one line for each of its parts, such as a node or a message. */
     List<String> describeState(S state);
 
     /** Returns the approximate size in bytes of one state in the search queue. */
@@ -60,7 +60,10 @@ public interface Model<S> {
         return 0;
     }
 
-    /** Returns the number of actions that were not taken because a bound forbids them. */
+    /**
+     * Returns the number of actions that were not taken because they would exceed a bound of the search, such as the
+     * highest term.
+     */
     default long skippedActionCount() {
         return 0;
     }

@@ -30,7 +30,7 @@ public final class RandomWalks<S> {
     private final StateTable seen = new StateTable();
 
     /**
-     * Creates a search by this strategy.
+     * Creates a search whose walks choose their actions according to {@code strategy}.
      *
      * @param limits {@link Limits#depth} limits the length of each walk, and {@link Limits#states} the total number of
      *     actions in all walks
@@ -44,7 +44,7 @@ public final class RandomWalks<S> {
         this.monitor = new SearchMonitor(limits, progress);
     }
 
-    /** Runs the walks. Call this at most once per instance. */
+    /** Runs the walks. Call this method at most once per instance. */
     public SearchResult<S> run() {
         long walks = 0;
         long actions = 0;

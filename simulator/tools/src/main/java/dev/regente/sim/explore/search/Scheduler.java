@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-/** Chooses the next action in each step of one random walk. */
+/** Chooses the next action in each step of one random walk through a state space. */
 interface Scheduler {
-    /** Returns one of these actions; there must be at least one. */
+    /** Returns one of {@code actions}, which must not be empty. */
     Action choose(List<Action> actions);
 
     /** Creates a scheduler for a walk of at most {@code length} actions. */

@@ -3,7 +3,7 @@ package dev.regente.sim.explore.search;
 import java.util.List;
 
 /**
- * The result of a search.
+ * The result of a state-space search.
  *
  * @param generated the number of initial states and computed successors
  * @param distinct the number of different states among them

@@ -2,7 +2,7 @@ package dev.regente.sim.explore.search;
 
 import java.util.Locale;
 
-/** The order in which states are visited. */
+/** The search strategy of the model checker, which determines the order in which states are visited. */
 public enum Strategy {
     /** Breadth-first search, which visits all states and finds a shortest counterexample. */
     BFS,
@@ -24,8 +24,8 @@ public enum Strategy {
     }
 
     /**
-     * Returns the strategy with this name. The obsolete names {@code dfs} and {@code uniform} are mapped to {@link
-     * #BFS} and {@link #PORTFOLIO}.
+     * Returns the strategy with the given command-line name. The obsolete names {@code dfs} and {@code uniform} are
+     * mapped to {@link #BFS} and {@link #PORTFOLIO}.
      */
     public static Strategy of(String word) {
         return switch (word) {

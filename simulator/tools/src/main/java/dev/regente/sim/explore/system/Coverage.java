@@ -13,7 +13,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Describes which expectations of a scenario an exploration checks, and which parts of the scenario it ignores.
+ * Describes which expectations of a scenario an exploration (a run of the model checker) checks, and which parts of the
+ * scenario it ignores.
  *
  * @param checked the expectations that the exploration checks
  * @param unchecked the other expectations, each prefixed with its scenario key, such as {@code expect.always}

@@ -27,9 +27,9 @@ import java.util.function.Consumer;
  * dev.regente.sim.election.ElectionChecks} and uses the same property names. As part of the explored state, it
  * remembers which process held each term and which nodes currently claim to be the leader.
  *
- * <p>How {@code one-leader-at-a-time} is checked depends on the safety level. At {@code leased}, it is checked by
- * calling {@code isLeader()} on each node. At {@code classic}, it is checked with the notices that the nodes publish.
- * At {@code tokens}, it is not checked, because that level does not guarantee it.
+ * <p>How {@code one-leader-at-a-time} is checked depends on the safety level. At {@code leased}, the property is
+ * checked by calling {@code isLeader()} on each node. At {@code classic}, it is checked against the leadership changes
+ * that the nodes announce. At {@code tokens}, it is not checked, because that level does not guarantee it.
  *
  * @param expected the properties to report first, if one step violates several
  */
@@ -55,7 +55,7 @@ public record ElectionStateChecks(Exclusivity exclusivity, List<Proposition> exp
      */
     private record Memory(Map<Long, Holder> held, Map<NodeId, Long> open) {}
 
-    /** The properties that are checked at every safety level. */
+    /** The names of the properties that are checked at every safety level. */
     static final Set<String> CHECKED_AT_EVERY_LEVEL =
             Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices", "acks-only-grow");
 

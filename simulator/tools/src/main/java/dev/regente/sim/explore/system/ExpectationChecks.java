@@ -20,8 +20,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Adds a scenario's expectations to the checks of an election. As in a simulated run, they are evaluated on the notices
- * that nodes have published. These notices become part of the explored state only if an expectation needs them.
+ * Adds a scenario's expectations to the safety checks that the model checker applies to an election. As in a simulated
+ * run, the expectations are evaluated on the notices (such as "elected") that nodes have published. These notices
+ * become part of the explored state only if an expectation needs them.
  */
 final class ExpectationChecks implements StateChecks {
 
@@ -57,7 +58,7 @@ final class ExpectationChecks implements StateChecks {
      *
      * @param elections the number of elections, capped at the largest count that an expectation mentions
      * @param failed the expectations that a step has violated
-     * @param waiting the goals of {@code eventually} that have not been true yet
+     * @param waiting the goals in the scenario's {@code expect.eventually} that have not been true yet
      */
     private record Memory(
             Object election, Map<NodeId, View> views, int elections, List<String> failed, List<String> waiting) {}
@@ -179,7 +180,7 @@ final class ExpectationChecks implements StateChecks {
         return view;
     }
 
-    /** Returns whether the event that a proposition describes happens in this step. */
+    /** Returns whether the event that a proposition describes happens in {@code step}. */
     private boolean happensInStep(Proposition what, Step step, int elections) {
         return switch (what.name()) {
             case "elected" -> isPublished(step, ElectionNotice.Elected.class, what.node(0));

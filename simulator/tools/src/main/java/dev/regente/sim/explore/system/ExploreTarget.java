@@ -22,12 +22,12 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
- * The subject of an exploration, with its model and bounds. It is an {@link Explorable} system, a scenario, or the
- * state of a recorded run at a given time.
+ * What the model checker explores, together with its model and bounds. It is an {@link Explorable} system, a scenario,
+ * or the state of a recorded run at a given time.
  *
  * @param name the name as the user gave it
  * @param scenario the lines of the scenario if it came from a file, otherwise empty
- * @param ownKernel true if the kernel is a user-written class
+ * @param ownKernel true if the nodes run a user-written kernel (state machine) class
  * @param bounds the bounds that the user gave, completed with the system's defaults
  * @param coverage which expectations of the scenario the model checks, and which settings it ignores
  */

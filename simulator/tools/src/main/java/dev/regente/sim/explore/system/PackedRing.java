@@ -214,7 +214,7 @@ public final class PackedRing implements Model<Long> {
         return List.of();
     }
 
-    /** Returns a collision-free hash: the mixing function is invertible. */
+    /** Returns a collision-free hash: the SplitMix64 mixing function is invertible. */
     @Override
     public long hash(Long state) {
         return SplitMix64.mix(state + SplitMix64.GAMMA);

@@ -27,7 +27,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Adapts a scenario to the model checker, by creating the scenario's kernels, property checks and application requests.
+ * Adapts a scenario to the model checker, by creating the scenario's kernels (the nodes' state machines), property
+ * checks and application requests.
  */
 final class ScenarioCluster implements ExploredCluster {
     private final Scenario scenario;

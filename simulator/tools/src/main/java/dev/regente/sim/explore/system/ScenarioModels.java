@@ -17,7 +17,7 @@ import java.util.List;
 
 /**
  * Creates the model checker's state space for a scenario. The nodes, algorithm, safety level and disabled rules come
- * from the scenario. Its faults, network and duration are replaced by the bounds.
+ * from the scenario. Its faults, network and duration are replaced by the {@link Bounds} of the exploration.
  */
 public final class ScenarioModels {
     private ScenarioModels() {}
