@@ -24,10 +24,10 @@ final class ArtifactCommand extends SimSubcommand {
     @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "Shards, or directories of shards of one sweep.")
     private List<Path> inputs;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "The new folder.")
+    @Option(names = "--out", paramLabel = "DIR", description = "Write the package to this new folder.")
     private Path out;
 
-    @Option(names = "--compare", paramLabel = "DIR", description = "Compare the results with those in this folder.")
+    @Option(names = "--compare", paramLabel = "DIR", description = "Compare the sweep's results with those of the package in this folder.")
     private Path published;
 
     @Override

@@ -35,7 +35,7 @@ final class CompareCommand extends SimSubcommand {
     @Parameters(index = "1", paramLabel = "B", description = "A second scenario, or the same one with other settings.")
     private String b;
 
-    @Option(names = "--seeds", paramLabel = "A..B", description = "Range of seeds (${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", paramLabel = "A..B", description = "Range of seeds (default: ${DEFAULT-VALUE}).")
     private String seeds = "0..999";
 
     @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting for both scenarios; may be repeated.")

@@ -34,7 +34,7 @@ final class DiffCommand extends SimSubcommand {
 
     @Option(
             names = "--show",
-            description = "Maximum number of events to show for each run (${DEFAULT-VALUE}).",
+            description = "Maximum number of events to show for each run (default: ${DEFAULT-VALUE}).",
             defaultValue = "10")
     private int show;
 
@@ -48,7 +48,7 @@ final class DiffCommand extends SimSubcommand {
         NodeLabels labels = NodeLabels.of(one.scenario());
         if (!labels.equals(NodeLabels.of(other.scenario()))) {
             throw new IllegalArgumentException(
-                    "one run counts its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
+                    "the runs cannot be compared: one numbers its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
         }
         RunDiff diff = new RunDiff(replayEvents(one), replayEvents(other));
         Consumer<String> out = line -> out().println(labels.text(line));
@@ -58,7 +58,7 @@ final class DiffCommand extends SimSubcommand {
         }
         Optional<RunDiff.Divergence> divergence = diff.first();
         if (divergence.isEmpty()) {
-            out.accept("the same events, with the same causes");
+            out.accept("both runs have the same events, with the same causes");
             return HELD;
         }
         RunDiff.Divergence at = divergence.get();

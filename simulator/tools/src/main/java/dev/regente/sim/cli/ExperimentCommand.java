@@ -33,7 +33,7 @@ final class ExperimentCommand extends SimSubcommand {
                     "Write the report to this file, and its tables and charts next to it (default: standard output).")
     private Path out;
 
-    @Option(names = "--seed", description = "Random seed (${DEFAULT-VALUE}).", defaultValue = "1")
+    @Option(names = "--seed", description = "Random seed (default: ${DEFAULT-VALUE}).", defaultValue = "1")
     private long seed;
 
     @Option(names = "--runs", description = "Number of repetitions (default: the experiment's own).")

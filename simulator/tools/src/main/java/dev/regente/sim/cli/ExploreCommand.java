@@ -72,10 +72,10 @@ final class ExploreCommand extends SimSubcommand {
             names = "--strategy",
             defaultValue = "bfs",
             description =
-                    "bfs visits every state; pct, pos, swarm and portfolio (all three in turn) walk at random (${DEFAULT-VALUE}).")
+                    "Search strategy: bfs visits every state; pct, pos and swarm follow random paths; portfolio alternates between these three (default: ${DEFAULT-VALUE}).")
     private String strategy;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random strategies (${DEFAULT-VALUE}).")
+    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random strategies (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(names = "--threads", description = "Number of threads (default: one for each core).")
@@ -84,13 +84,13 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--depth", description = "Maximum number of actions in a run.")
     private int depth = Integer.MAX_VALUE;
 
-    @Option(names = "--states", description = "Stop after this many distinct states (random strategies: actions).")
+    @Option(names = "--states", description = "Stop after this many distinct states or, with a random strategy, this many actions.")
     private Long states;
 
-    @Option(names = "--memory", paramLabel = "MIB", description = "Memory for states (default: 4/5 of the heap).")
+    @Option(names = "--memory", paramLabel = "MIB", description = "Maximum memory for storing states (default: 4/5 of the heap).")
     private Integer memory;
 
-    @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (${DEFAULT-VALUE}).")
+    @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (default: ${DEFAULT-VALUE}).")
     private long seconds = 600;
 
     @Option(names = "--all", description = "With bfs, keep searching deeper after the first violation has been found.")
@@ -98,7 +98,7 @@ final class ExploreCommand extends SimSubcommand {
 
     @Option(
             names = "--require-complete",
-            description = "Exit with status 2 if nothing was found, and not all states were visited.")
+            description = "Exit with status 2 if no violation was found but the search did not visit all states.")
     private boolean requireComplete;
 
     @Option(
@@ -123,7 +123,7 @@ final class ExploreCommand extends SimSubcommand {
     @Option(
             names = "--failures",
             paramLabel = "DIR",
-            description = "Where counterexamples are kept (${DEFAULT-VALUE}).",
+            description = "Where counterexamples are kept (default: ${DEFAULT-VALUE}).",
             defaultValue = "regente-failures")
     private Path failures;
 

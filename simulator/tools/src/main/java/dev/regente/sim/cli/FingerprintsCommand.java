@@ -30,8 +30,8 @@ final class FingerprintsCommand extends SimSubcommand {
 
     @Option(
             names = "--ingredients",
-            description = "What to hash, as letters: t=time, n=node, k=kind, m=message, d=effects, s=state"
-                    + " (${DEFAULT-VALUE}).",
+            description = "The fields of each event to hash, as a string of letters for each fingerprint: t=time, n=node, k=kind, m=message, d=effects, s=state"
+                    + " (default: ${DEFAULT-VALUE}).",
             split = ",",
             defaultValue = Fingerprint.INGREDIENTS + ",nkm")
     private List<String> hashedFields;

@@ -19,13 +19,13 @@ import picocli.CommandLine.Option;
 final class PlaygroundCommand extends SimSubcommand {
     private static final Path DEFAULT_FILE = Path.of("playground.html");
 
-    @Option(names = "--out", paramLabel = "FILE", description = "Where the page goes (playground.html).")
+    @Option(names = "--out", paramLabel = "FILE", description = "The HTML file to write (default: playground.html).")
     private Path out;
 
     @Option(
             names = "--site",
             paramLabel = "DIR",
-            description = "Write a folder for a web server: the page, the scenarios, previews for links.")
+            description = "Write a folder for a static web server, with the page, the scenarios and link previews.")
     private Path site;
 
     @Option(

@@ -54,7 +54,7 @@ final class ReplayCommand extends SimSubcommand {
     @Option(
             names = "--until",
             paramLabel = "PLACE",
-            description = "Stop at a time like 3.5s, at an event's number, at term=N, or at a violation.")
+            description = "Where to stop: a time like 3.5s, an event number like 812, term=N, or the word violation.")
     private String until;
 
     @Option(

@@ -23,7 +23,7 @@ final class ServeCommand extends SimSubcommand {
             arity = "0..1",
             defaultValue = "principal-returns",
             paramLabel = "FILE|NAME",
-            description = "A scenario file, or a bundled scenario's name (${DEFAULT-VALUE}).")
+            description = "A scenario file, or a bundled scenario's name (default: ${DEFAULT-VALUE}).")
     private String scenarioName;
 
     @Option(names = "--port", defaultValue = "0", description = "The local port to listen on; 0 chooses a free port.")
@@ -33,13 +33,13 @@ final class ServeCommand extends SimSubcommand {
             names = "--at",
             paramLabel = "TIME",
             defaultValue = "0",
-            description = "How far the run goes by itself before you take over, like 3s (${DEFAULT-VALUE}).")
+            description = "How far the run goes by itself before you take over, like 3s (default: ${DEFAULT-VALUE}).")
     private String at;
 
     @Mixin
     private ScenarioOptions changes;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where runs are saved (${DEFAULT-VALUE}).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Where runs are saved (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("regente-runs");
 
     @Override

@@ -29,7 +29,7 @@ final class ShrinkCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A .run file.")
     private Path file;
 
-    @Option(names = "--time", description = "Stop after this time (${DEFAULT-VALUE}).", defaultValue = "60s")
+    @Option(names = "--time", description = "Stop after this time (default: ${DEFAULT-VALUE}).", defaultValue = "60s")
     private String time;
 
     @Option(

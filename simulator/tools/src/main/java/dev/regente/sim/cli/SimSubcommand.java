@@ -153,8 +153,8 @@ abstract class SimSubcommand implements Callable<Integer> {
                         && !network.latencies().stream().allMatch(Latency.Uniform.class::isInstance));
         if (delays) {
             printWarnings(
-                    List.of("messages that follow each other closely take longer than network.latency says, because a"
-                            + " link keeps their order; with network.reorder=true they do not"));
+                    List.of("some messages will take longer than network.latency says, because a slow message delays"
+                            + " the later ones on its link; set network.reorder=true to avoid this"));
         }
     }
 
@@ -263,7 +263,7 @@ abstract class SimSubcommand implements Callable<Integer> {
             throw new IllegalArgumentException(labels.text(e.getMessage()), e);
         }
         if (wanted == null && broken.size() > 1) {
-            err().println("broken in this run: " + labels.text(String.join(", ", broken))
+            err().println("this run violates several properties: " + labels.text(String.join(", ", broken))
                     + "; using the first; choose another with --property");
         }
         return chosen;

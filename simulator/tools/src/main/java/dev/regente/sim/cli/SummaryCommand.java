@@ -56,7 +56,7 @@ final class SummaryCommand extends SimSubcommand {
 
     @Option(
             names = "--format",
-            description = "csv, jsonl, markdown or latex (${DEFAULT-VALUE}); latex has fewer columns.",
+            description = "csv, jsonl, markdown or latex (default: ${DEFAULT-VALUE}); latex has fewer columns.",
             defaultValue = "csv")
     private String format;
 
@@ -64,7 +64,7 @@ final class SummaryCommand extends SimSubcommand {
             names = "--svg",
             paramLabel = "FILE",
             description =
-                    "Draw one metric, against the axis given with --x, or as a distribution with --cdf; needs --metric.")
+                    "Write an SVG chart of one metric, against the parameter given with --x, or as a distribution with --cdf; needs --metric.")
     private Path svg;
 
     @Option(names = "--x", paramLabel = "AXIS", description = "The parameter on the chart's x axis, like network.loss.")

@@ -59,10 +59,10 @@ final class SweepCommand extends SimSubcommand {
     @Option(names = "--jobs", description = "Number of parallel runs (default: the number of cores).")
     private Integer jobs;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where results go (${DEFAULT-VALUE}).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Where results go (default: ${DEFAULT-VALUE}).")
     private Path out = Path.of("sweep-results");
 
-    @Option(names = "--keep", description = "How many failing runs to keep as .run files (${DEFAULT-VALUE}).")
+    @Option(names = "--keep", description = "How many failing runs to keep as .run files (default: ${DEFAULT-VALUE}).")
     private int keep = 20;
 
     @Option(names = "--quiet", description = "Show no progress.")
@@ -139,7 +139,7 @@ final class SweepCommand extends SimSubcommand {
                     + LauncherCommand.of("", "sim", "merge", out.toString()));
         }
         if (failed > 0) {
-            text.println("failing runs, to be replayed: " + out.resolve("failures"));
+            text.println("failing runs are saved for sim replay in " + out.resolve("failures"));
         }
         return failed == 0 ? HELD : VIOLATED;
     }

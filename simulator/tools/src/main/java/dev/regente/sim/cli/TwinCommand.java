@@ -30,7 +30,7 @@ final class TwinCommand extends SimSubcommand {
     @Option(
             names = "--handlers",
             paramLabel = "PERCENT",
-            description = "Percentage of events that are handled twice, at most 50 (${DEFAULT-VALUE}).",
+            description = "Percentage of events that are handled twice, at most 50 (default: ${DEFAULT-VALUE}).",
             defaultValue = "50")
     private double handlers;
 

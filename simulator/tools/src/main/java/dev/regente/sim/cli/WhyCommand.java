@@ -33,13 +33,13 @@ final class WhyCommand extends SimSubcommand {
 
     @Option(
             names = "--points",
-            description = "Number of events at which the probability is estimated (${DEFAULT-VALUE}).",
+            description = "Number of events at which the probability is estimated (default: ${DEFAULT-VALUE}).",
             defaultValue = "20")
     private int points;
 
     @Option(
             names = "--runs",
-            description = "Number of random continuations from each of these events (${DEFAULT-VALUE}).",
+            description = "Number of random continuations from each of these events (default: ${DEFAULT-VALUE}).",
             defaultValue = "50")
     private int runs;
 

@@ -80,7 +80,7 @@ public record DeterminismChecks(Scenario scenario) {
     /** Scans the byte code of the nodes' initial kernels for sources of non-determinism. */
     public Result scanByteCode() {
         if (Algorithms.processName(scenario.cluster()).isPresent()) {
-            return new Result("kernels' byte code (a program has none)", List.of());
+            return new Result("kernels' byte code (skipped for an external program)", List.of());
         }
         Set<Class<?>> kernels = new LinkedHashSet<>();
         Program program = createProgram();

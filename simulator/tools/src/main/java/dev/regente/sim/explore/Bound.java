@@ -5,45 +5,45 @@ import java.util.Locale;
 /** A limit that keeps the explored state space finite, such as the number of crashes or the highest term. */
 public enum Bound {
     /** The number of nodes, or 0 to use the number in the scenario. */
-    NODES(0, "N", "Number of nodes."),
+    NODES(0, "N", "Number of nodes (default: as in the scenario)."),
     /**
      * The number of messages that may be lost. This matters mainly in a FIFO network, because in the other network
      * models a message can stay undelivered forever anyway.
      */
-    LOSSES(0, "N|any", "Lost messages (0); a set network has no such limit."),
+    LOSSES(0, "N|any", "Maximum number of lost messages (default: 0). Does not apply to the network model 'set'."),
     /** Number of messages that are delivered again. */
-    DUPLICATES(0, "N|any", "Duplicated messages (0); a set network has no such limit."),
+    DUPLICATES(0, "N|any", "Maximum number of duplicated messages (default: 0). Does not apply to the network model 'set'."),
     /** Number of crashes. */
-    CRASHES(0, "N", "Crashes (1 for the library's election, else 0)."),
+    CRASHES(0, "N", "Maximum number of crashes (default: 1 for Regente's own election, otherwise 0)."),
     /** The number of restarts. By default, there is one for each crash and each lost or restored disk. */
-    RESTARTS(-1, "N", "Restarts (one for each crash and each lost or old disk)."),
+    RESTARTS(-1, "N", "Maximum number of restarts (default: the sum of --crashes, --wipes and --returns)."),
     /** Number of crashes in which the node also loses its disk. */
-    WIPES(0, "N", "Crashes that lose the disk (0)."),
+    WIPES(0, "N", "Maximum number of crashes in which the node loses its disk (default: 0)."),
     /** The highest term. */
-    TERMS(2, "N", "The highest term (2)."),
+    TERMS(2, "N", "The highest election term to explore (default: 2)."),
     /** The total number of timer expiries, or -1 for no limit. */
-    TIMERS(-1, "N|any", "Timer expiries, over all nodes (any)."),
+    TIMERS(-1, "N|any", "Maximum number of timer expiries on all nodes together (default: any)."),
     /** The number of clock jumps. During an exploration, time advances only through these jumps. */
-    TICKS(0, "N", "Clock jumps (0)."),
+    TICKS(0, "N", "Maximum number of clock jumps, the only way in which time advances (default: 0)."),
     /** The length of a clock jump in milliseconds, or 0 for half of the timeout or the lease, whichever is longer. */
-    TICK_MILLIS(0, "MS", "Length of a clock jump (half of the timeout or the lease, whichever is longer)."),
+    TICK_MILLIS(0, "MS", "Length of a clock jump (default: half of the timeout or the lease, whichever is longer)."),
     /**
      * The clock drift in parts per million. In each jump, each node's clock runs either fast or slow by this amount.
      */
-    DRIFT_PPM(0, "PPM", "Clock drift, fast or slow, chosen for each node in each jump (0)."),
+    DRIFT_PPM(0, "PPM", "How much each node's clock runs fast or slow in a clock jump, in parts per million (default: 0)."),
     /** Number of connections that open or close after the start. */
-    LINKS(0, "N", "Connections that open or close (0)."),
+    LINKS(0, "N", "Maximum number of times that a connection opens or closes (default: 0)."),
     /** Number of application requests, such as a leadership transfer or a sale. */
-    ASKS(0, "N", "Requests of the application, such as a leadership transfer or a sale (0)."),
+    ASKS(0, "N", "Maximum number of application requests, such as a leadership transfer or a sale (default: 0)."),
     /** Number of different values that the application writes, such as sales. */
-    VALUES(1, "N", "Different values that are written, such as sales (1)."),
+    VALUES(1, "N", "Number of different values, such as sales, that the application writes (default: 1)."),
     /** Whether writes take time (1), so that a crash may lose them, or are durable at once (0). */
     SLOW_DISK(
             1,
             "0|1",
-            "1: a write completes in a separate step, and a crash may lose it; 0: writes are durable at once (1)."),
+            "1: a write completes in a separate step, and a crash may lose it; 0: writes are durable at once (default: 1)."),
     /** Number of crashes after which the node's disk is restored from an older copy. */
-    RETURNS(0, "N", "Crashes after which the disk is restored from an older copy (0).");
+    RETURNS(0, "N", "Maximum number of crashes after which the disk is restored from an older copy (default: 0).");
 
     private final int defaultValue;
     private final String valuePlaceholder;

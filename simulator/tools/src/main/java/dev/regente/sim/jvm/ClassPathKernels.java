@@ -71,7 +71,7 @@ public final class ClassPathKernels implements KernelClasses {
             if (e.getCause() instanceof ScenarioException wrong) {
                 throw wrong;
             }
-            throw new IllegalStateException("its constructor threw " + e.getCause(), e.getCause());
+            throw new IllegalStateException("the kernel's constructor threw " + e.getCause(), e.getCause());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("cannot create " + constructor.getDeclaringClass(), e);
         }

@@ -63,7 +63,7 @@ final class Connection implements AutoCloseable {
             throw new KernelFailure(readError(reply));
         } else if (!Value.of(VERSION).equals(reply.fields().get("version"))) {
             throw abort(
-                    "answers hello with " + JsonValues.write(reply) + ", and not with {\"version\":" + VERSION + "}");
+                    "replied to the request \"hello\" with " + JsonValues.write(reply) + "; the expected reply is {\"version\":" + VERSION + "}");
         }
     }
 
@@ -111,7 +111,7 @@ final class Connection implements AutoCloseable {
 
     private Value.Rec countAndCreateAnswer(long answer) {
         if (++answerCount > MAX_ANSWERS_PER_EVENT) {
-            throw abort("chose or wrote more than " + MAX_ANSWERS_PER_EVENT + " times in one event");
+            throw abort("called choose or persist more than " + MAX_ANSWERS_PER_EVENT + " times in one event");
         }
         return createRequest("answer").with("answer", answer);
     }
@@ -203,7 +203,7 @@ final class Connection implements AutoCloseable {
         return Value.rec("")
                 .with(
                         "error",
-                        "it depends on the order of a set, or on hash(); use sorted(). With another hash seed, "
+                        "the kernel's behaviour depends on the order of a set, or on hash(); use sorted(). With another hash seed, "
                                 + own.get(first) + " becomes " + other.get(first));
     }
 

@@ -181,7 +181,7 @@ public final class JsonValues {
         } catch (JsonProcessingException e) {
             throw new IllegalArgumentException(KernelFailure.abbreviate(e.getOriginalMessage()), e);
         } catch (java.io.CharConversionException e) {
-            throw new IllegalArgumentException("it is not UTF-8", e);
+            throw new IllegalArgumentException("the JSON text is not UTF-8", e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

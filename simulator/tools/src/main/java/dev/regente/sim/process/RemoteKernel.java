@@ -86,7 +86,7 @@ final class RemoteKernel implements Kernel<JsonMessage> {
             synchronized (connect()) {
                 Value.Rec reply = requireNoError(connection.sendRequest(createRequest("save")));
                 if (!reply.has("state")) {
-                    throw connection.abort("answers save without a state");
+                    throw connection.abort("replied to the request \"save\" without the field \"state\"");
                 }
                 state = reply.get("state");
             }

@@ -158,7 +158,7 @@ public final class Shrinker {
                 findViolation(first).map(Shrinker::findBrokenAssumption).orElse(null);
         best = runAndMeasureFailure(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "in this run " + property + " is broken only after another property: "
+                        "cannot shrink for " + property + ", because another property is violated first; this run violates: "
                                 + String.join(", ", findViolatedProperties(first))));
         Size before = best.size();
         Size last;

@@ -31,7 +31,7 @@ public final class ResultTable {
      */
     public ResultTable addRow(Object... values) {
         if (values.length != columns.size()) {
-            throw new IllegalArgumentException(values.length + " values for the columns " + columns);
+            throw new IllegalArgumentException("a row needs one value for each of the columns " + columns + ", but has " + values.length);
         }
         rows.add(Arrays.asList(values.clone()));
         return this;

@@ -21,7 +21,7 @@ public record Shard(int number, int of) {
     public Shard {
         if (of < 1 || of > MAX || number < 0 || number >= of) {
             throw new IllegalArgumentException(
-                    "shards count from zero: 0/" + of + " to " + (of - 1) + "/" + of + ", not " + number + "/" + of);
+                    "--shard is numbered from zero and must be from 0/" + of + " to " + (of - 1) + "/" + of + ", not " + number + "/" + of);
         }
     }
 

@@ -170,12 +170,12 @@ public record Mapping(
                         + " name your own with --mapping");
         rejectIf(
                 cluster.initialLeader() != null,
-                "the election of cluster.initial-leader is not in the trace; leave that key out");
+                "cannot validate with cluster.initial-leader, because the trace would lack that leader's election; leave that key out");
         rejectIf(scenario.changesMembers(), "changes of the members are not validated; leave these faults out");
         rejectIf(
                 scenario.faults().stream()
                         .anyMatch(fault -> fault instanceof Fault.Restart again && again.as() != null),
-                "the models have no node that runs under the id of another; leave that fault out");
+                "the TLA+ models do not cover a node that restarts under the id of another; leave that fault out");
         String nodes = Tla.toExpression(Set.copyOf(cluster.ids()));
         boolean leased = cluster.safety().equals("leased");
         if (!cluster.algorithm().equals("database")) {

@@ -68,7 +68,7 @@ public final class KernelModel implements Model<SystemState> {
         this.network = network;
         this.size = cluster.nodes().size();
         if (size > MAX_NODES) {
-            throw new IllegalArgumentException("at most " + MAX_NODES + " nodes are explored, not " + size);
+            throw new IllegalArgumentException("explore supports at most " + MAX_NODES + " nodes, not " + size);
         }
         for (Step.Kind kind : Step.Kind.values()) {
             if (kind.bound() != null) {

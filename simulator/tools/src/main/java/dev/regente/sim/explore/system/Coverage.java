@@ -66,7 +66,7 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
         all.eventually()
                 .forEach(goal -> unchecked.add("expect.eventually: " + goal.what()
                         + (checked.eventually().contains(goal)
-                                ? ", as to its time limit and to runs that never end"
+                                ? " (checked only where a run ends; its time limit and endless runs are not checked)"
                                 : "")));
         all.leadsTo().forEach(goal -> unchecked.add("expect.leads-to: " + goal));
         all.sometimes().forEach(goal -> unchecked.add("expect.sometimes: " + goal));

@@ -261,7 +261,7 @@ final class ExpectationChecks implements StateChecks {
                         leaders.stream().anyMatch(leader -> views.get(leader).token() == 0);
                     case "lead-without-end" ->
                         leaders.stream().anyMatch(leader -> views.get(leader).untilNanos() == NO_END);
-                    default -> throw new IllegalStateException(what + " is not about a state");
+                    default -> throw new IllegalStateException("cannot evaluate " + what + " on a single state");
                 };
     }
 
