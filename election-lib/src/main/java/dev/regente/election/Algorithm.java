@@ -22,8 +22,8 @@ public enum Algorithm {
      */
     BULLY,
     /**
-     * Passes a message around the ring of voters, in their configured order, and chooses the best node that it finds.
-     * A majority or a lease store then confirms that node.
+     * Passes a message around the ring of voters, in their configured order, and chooses the highest-ranked node that
+     * the message reaches. A majority or a lease store then confirms that node.
      */
     RING;
 

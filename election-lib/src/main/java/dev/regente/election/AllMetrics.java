@@ -27,7 +27,7 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
             try {
                 call.accept(metrics);
             } catch (Throwable e) {
-                // Most are called on the event loop, which must not fail with them.
+                // Most receivers are called on the event loop, and their exceptions must not stop that loop.
                 if (!failed.getAndSet(true)) {
                     SupervisedThread.log(
                             () -> LOG.error("metrics of the application failed (further failures are not logged)", e));

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs a kernel (a deterministic state machine) of your own beside the election. It shares the node's event loop,
- * connections and data directory. An attachment belongs to one {@link Election}; create a new one for the next.
+ * connections and data directory. An attachment belongs to one {@link Election}; create a new attachment for each
+ * election.
  *
  * <p>Two functions connect the election and your kernel: one turns events of the election into requests to your kernel,
  * the other turns notices of your kernel into requests to the election. Both are called on the event loop and must do
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the messages of your protocol
  */
 public final class Attachment<M> {
-    /** The name of the kernel of the election itself, and of its channel. */
+    /** The name that is reserved for the election's own kernel and its network channel. */
     static final String ELECTION = "election";
 
     private final String name;
@@ -79,9 +80,9 @@ public final class Attachment<M> {
     /**
      * Creates an attachment.
      *
-     * @param name of its channel, the same on all nodes
+     * @param name the name of the kernel's network channel, which must be the same on all nodes
      * @param kernel the kernel to run, which must not have been started
-     * @param codec the binary form of its messages; a message is at most 1 MiB
+     * @param codec encodes and decodes the kernel's messages; a message is at most 1 MiB
      */
     public static <M> Attachment<M> of(String name, Kernel<M> kernel, MessageCodec<M> codec) {
         return new Attachment<>(name, kernel, codec);
@@ -139,7 +140,7 @@ public final class Attachment<M> {
      * writes must then act as after a start from a {@linkplain dev.regente.election.kernel.Restored#copy copy}. The
      * request may be repeated after a restart.
      *
-     * @param request creates the request from a random number. Called on the event loop
+     * @param request creates the request from a random number that identifies this incident. Called on the event loop
      */
     public Attachment<M> whenReturnedFromCopy(LongFunction<Ask> request) {
         returnedFromCopy = Objects.requireNonNull(request, "request");
@@ -216,14 +217,14 @@ public final class Attachment<M> {
         return memberChanges != null;
     }
 
-    /** Tells the kernel that the members of the cluster have changed. On the event loop. */
+    /** Tells the kernel that the members of the cluster have changed. Called on the event loop. */
     void notifyMembersChanged(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
         }
     }
 
-    /** Tells the kernel that its stores may lack what another process has written. On the event loop. */
+    /** Tells the kernel that its stores may be an outdated copy, which lacks some writes. Called on the event loop. */
     void notifyRestoredFromCopy() {
         if (returnedFromCopy != null) {
             host.requestNow(returnedFromCopy.apply(ThreadLocalRandom.current().nextLong()));
@@ -235,7 +236,7 @@ public final class Attachment<M> {
         return memberChanges == null ? "" : memberChanges.whyNotYet(next);
     }
 
-    /** Tells the kernel of an event of the election. On the event loop. */
+    /** Tells the kernel of an event of the election. Called on the event loop. */
     void forwardEvent(ElectionEvent event) {
         fromElection.apply(event).forEach(host::requestNow);
     }

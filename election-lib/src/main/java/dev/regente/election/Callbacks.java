@@ -38,16 +38,16 @@ final class Callbacks {
     /** How long this node stays out of elections after {@link #elected} has thrown; null if it keeps leading. */
     @Nullable
     BackOff backOff;
-    /** The address of this node's application, for the other nodes; null for none. */
+    /** The application address that this node advertises to other nodes; null if it advertises none. */
     @Nullable
     Service service;
     /** Receives the lines of the trace; null if tracing is off. */
     @Nullable
     Consumer<String> trace;
 
-    /** Who may change the members. */
+    /** Decides which clients may change the members of the cluster. */
     MemberRights memberRights = MemberRights.ALL;
-    /** The requests that the kernel gets at each start, before its first message. */
+    /** The requests that the election's state machine receives at each start, before any network message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
     private @Nullable Duration nextPause;
@@ -130,7 +130,8 @@ final class Callbacks {
     }
 
     /**
-     * Sets the receiver of the trace. An exception ends the trace, because on the event loop it would stop the node.
+     * Sets the receiver of the trace. If {@code lines} throws, the exception is logged and tracing stops, because an
+     * uncaught exception on the event loop would stop the node.
      */
     void setTrace(Consumer<String> lines) {
         Objects.requireNonNull(lines, "trace");
@@ -153,7 +154,7 @@ final class Callbacks {
     }
 
     /**
-     * Calls {@code onElected}, and keeps the reason if it fails. Called on the callback thread.
+     * Calls {@code onElected}, and records its exception if it throws. Called on the callback thread.
      *
      * @param giveUp ends the leadership after a failure, if a back-off is configured; its second argument is the time
      *     for which this node is not a candidate

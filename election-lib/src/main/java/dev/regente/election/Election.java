@@ -82,7 +82,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return Optional.ofNullable(state.findValidLead());
     }
 
-    /** Work that needs the leadership. */
+    /** Work that may run only while this node is the leader. */
     @FunctionalInterface
     public interface LeaderWork<X extends Exception> {
         /** Does the work. Send {@code token} with every write. */
@@ -130,12 +130,13 @@ public final class Election implements LeaderElection, AutoCloseable {
     // --- giving up the leadership
 
     /**
-     * Transfers the leadership to another node, which then still has to win.
+     * Transfers the leadership to another node, which must then still win the election.
      *
      * @param target the number of the node that is to take over, or 0 to let the leader choose the best follower
-     * @return the result; a refusal is a result with its reason, never an exception. After a transfer the future
-     *     completes on the callback thread, after {@code onRevoked}, or on another thread if {@code onRevoked} has not
-     *     returned within 3 seconds. A refusal, and the result of a call from a callback, do not wait for callbacks
+     * @return the result; a refused transfer is reported as a result with a reason, never as an exception. After a
+     *     transfer the future completes on the callback thread, after {@code onRevoked}, or on another thread if
+     *     {@code onRevoked} has not returned within 3 seconds. A refusal, and the result of a call from a callback, do
+     *     not wait for callbacks
      */
     public CompletableFuture<HandOffResult> handOff(int target) {
         NodeId to = target == 0 ? null : NodeId.of(target);
@@ -153,8 +154,8 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Leaves the election as {@link #close} does, but {@link #start} can take part in it again, and all queued
-     * callbacks still run. Does nothing before the start.
+     * Leaves the election as {@link #close} does, except that all queued callbacks still run, and that {@link #start}
+     * may be called again. Does nothing before the start.
      *
      * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
      */

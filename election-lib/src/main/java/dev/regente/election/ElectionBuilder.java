@@ -70,17 +70,17 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets a database confirm leaders, and not a majority of voters: up to 64 equal instances take part, which may
-     * come and go. The node then needs no number, no peers and no directory.
+     * Uses a lease in a database, instead of a majority of voters, to confirm leaders: up to 64 equal instances take
+     * part, which may come and go. The node then needs no number, no peers and no directory.
      */
     public ElectionBuilder register(JdbcRegister database) {
         return register((LeaseStore) database);
     }
 
     /**
-     * Lets any lease store confirm leaders, as {@link #register(JdbcRegister)} does. Unless the store keeps a key, the
-     * candidates connect to each other only with a {@link Security.SharedKey}; without one, a killed leader is noticed
-     * when its lease is over.
+     * Lets any lease store confirm leaders, as {@link #register(JdbcRegister)} does. Unless the store provides a shared
+     * authentication key, the candidates connect to each other only if a {@link Security.SharedKey} is configured.
+     * Without such connections, a crashed leader is noticed only when its lease expires.
      */
     public ElectionBuilder register(LeaseStore store) {
         this.store = Objects.requireNonNull(store, "register");
@@ -134,8 +134,8 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets where this node listens, if not at its address in the list: {@code 0.0.0.0:7101}. With a {@link #register}
-     * the default is any free port, at all addresses of this machine.
+     * Sets the address on which this node listens, such as {@code 0.0.0.0:7101}, if it differs from the node's address
+     * in the list of peers. With a {@link #register} the default is any free port, at all addresses of this machine.
      */
     public ElectionBuilder bind(String address) {
         bind = address;
@@ -170,9 +170,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets how long a leader's lease lasts after each heartbeat or, with a {@link #register}, after each renewal of its
-     * row. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The lease must be longer than three
-     * heartbeats and, without a lease store, equal on all nodes.
+     * Sets how long a leader's lease lasts after each heartbeat or, with a {@link #register}, after each renewal in the
+     * lease store. The default is 500 ms, or 3 s with a database and 15 s with Kubernetes. The lease must be longer
+     * than three heartbeats and, without a lease store, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
@@ -299,9 +299,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets only the certificates with these numbers change the {@linkplain Members members}; by default all may, except
-     * those of removed nodes. A number need not be that of a member. The leader enforces this setting, so set it on all
-     * nodes. Needs {@link Security.Certificates}.
+     * Lets only the certificates that name one of these node numbers change the {@linkplain Members members}; by
+     * default all may, except those of removed nodes. A number need not be that of a member. The leader enforces this
+     * setting, so set it on all nodes. Needs {@link Security.Certificates}.
      */
     public ElectionBuilder membersChangedBy(int... numbers) {
         if (numbers.length == 0) {
@@ -326,8 +326,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets this node lead only while the application agrees. {@code check} is called at the start, and again a second
-     * after each answer. A check that takes more than 5 seconds, or throws, counts as {@link Eligibility#mustNotLead}.
+     * Lets this node lead only while the application's {@code check} reports it as eligible. {@code check} is called at
+     * the start, and again a second after each answer. A check that takes more than 5 seconds, or throws, counts as
+     * {@link Eligibility#mustNotLead}.
      *
      * <pre>{@code
      * .eligibleWhen(() -> database.isValid(1) ? Eligibility.eligible() : Eligibility.mustNotLead("no database"))
@@ -342,7 +343,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets the eligibility check and its times.
+     * Sets the eligibility check, with its interval and its time limit.
      *
      * @param every the time from an answer to the next call
      * @param atMost how long an answer may take
@@ -353,8 +354,8 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Sets the function to call on the callback thread when this node becomes the leader. The leadership may already be
-     * over.
+     * Sets the function to call on the callback thread when this node becomes the leader. The leadership may already
+     * have ended when the function is called.
      */
     public ElectionBuilder onElected(Consumer<Lead> callback) {
         singleElectionMethods.add("onElected");
@@ -375,10 +376,10 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gives up the leadership when {@link #onElected} throws, with these times.
+     * Gives up the leadership when {@link #onElected} throws, with a custom back-off.
      *
-     * @param first the time without candidacy after the first failure
-     * @param most the longest time without candidacy
+     * @param first how long this node stays out of elections after the first failure
+     * @param most the upper limit of that time, which doubles with each further failure
      */
     public ElectionBuilder stepDownWhenOnElectedFails(Duration first, Duration most) {
         singleElectionMethods.add("stepDownWhenOnElectedFails");

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  * @param self this node
  * @param roster the members, in configured order
  * @param addresses where each node listens
- * @param bind where this node listens, which may differ from its address for the others
+ * @param bind where this node listens, which may differ from the address that it advertises to other nodes
  * @param safety the safety level
  * @param algorithm the algorithm that chooses candidates
  * @param heartbeat the time between two heartbeats of a leader
  * @param timeout how long a node waits for a heartbeat before it suspects the leader
  * @param lease how long a voter supports a leader after a heartbeat; used at {@link Safety#LEASED}
- * @param driftPpm the bound of the clocks' error, in millionths
+ * @param driftPpm the maximum drift of a clock, in parts per million
  * @param preemption whether a node of higher rank replaces a leader of lower rank
  * @param asksBeforeHandOff whether {@link ElectionEvent.Kind#HAND_OFF_WANTED} comes before a leadership transfer
- * @param data the data directory; empty for a node that keeps nothing
- * @param insecure whether plaintext may leave this machine
+ * @param data the data directory; empty for a node that stores nothing on disk
+ * @param insecure whether unencrypted traffic to other machines is allowed
  * @param security how nodes authenticate each other
  * @param clockTolerance the largest difference between wall clocks that is not reported
  * @param leaseStore the store that confirms leaders; null if a majority of the voters does. With a lease store, the
@@ -74,7 +74,8 @@ public record ElectionConfig(
     private static final Duration MIN_HEARTBEAT = Duration.ofMillis(1);
 
     /**
-     * Checks everything that can be checked before a socket is opened; each message has the numbers and the remedy.
+     * Checks everything that can be checked before a socket is opened; each error message names the invalid values and
+     * says how to fix them.
      *
      * @hidden programs use the builder
      */
@@ -241,7 +242,7 @@ public record ElectionConfig(
         return new Member(member.id(), member.role(), member.priority(), addresses.get(member.id()), 0);
     }
 
-    /** Returns the lease store if it is a database. */
+    /** Returns the lease store if it is a {@link JdbcRegister}, that is, a database; otherwise returns empty. */
     public Optional<JdbcRegister> register() {
         return leaseStore instanceof JdbcRegister database ? Optional.of(database) : Optional.empty();
     }

@@ -31,9 +31,9 @@ public final class ElectionControl {
 
     /**
      * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about
-     * {@code duration} with each algorithm. The library does the same in the background when it hears of its first
-     * leader; call this to have it done before the start. The call returns at most two seconds late, however busy the
-     * machine is.
+     * {@code duration} with each algorithm. The library does the same in the background when it first learns of a
+     * leader; call this method to warm up before the election starts. The call returns at most two seconds late,
+     * however busy the machine is.
      *
      * @return the number of leaders that were elected; 0 if this machine is too busy or has no loopback interface
      */
@@ -85,7 +85,7 @@ public final class ElectionControl {
         return driver == null ? Optional.empty() : driver.loop().certificateExpiry();
     }
 
-    /** Returns the members that this node knows, each with its address. Another node may know newer ones. */
+    /** Returns the members that this node knows, each with its address. Another node may know a newer list. */
     public Map<Roster.Member, String> members() {
         Map<Roster.Member, String> members = new LinkedHashMap<>();
         ElectionDriver driver = local.last;

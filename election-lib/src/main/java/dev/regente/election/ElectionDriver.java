@@ -38,8 +38,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Drives the kernel of one election on one event loop: passes requests to the kernel, and the kernel's notices to the
- * application. {@link MajorityDriver} adds the parts that only elections with voters need.
+ * Drives the kernel (the protocol's state machine) of one election on one event loop: passes requests to the kernel,
+ * and the kernel's notices to the application. {@link MajorityDriver} adds the parts that only elections with voters
+ * need.
  */
 class ElectionDriver implements KernelSetup.Listener {
     /** The store in which the only election of a node keeps its votes. */
@@ -52,7 +53,7 @@ class ElectionDriver implements KernelSetup.Listener {
     /**
      * The dependencies of a driver.
      *
-     * @param name of the kernel and its channel
+     * @param name the name of the kernel and of its network channel
      * @param term the store that keeps the votes of this node
      */
     record Dependencies(
@@ -141,8 +142,8 @@ class ElectionDriver implements KernelSetup.Listener {
     }
 
     /**
-     * Lets operators change the members while the node runs, if this kind of election has members. Call it before the
-     * start.
+     * Lets operators change the members while the node runs. Does nothing unless the election has voters. Call it
+     * before the start.
      */
     void acceptMemberChanges() {}
 
@@ -155,12 +156,12 @@ class ElectionDriver implements KernelSetup.Listener {
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
 
-    /** Begins to call the eligibility checks. On the loop. */
+    /** Begins to call the eligibility checks. Called on the event loop. */
     void startChecks() {
         objections.start();
     }
 
-    /** Releases the leadership, and ends the kernel and the checks. On the loop. */
+    /** Releases the leadership, and stops the kernel and the eligibility checks. Called on the event loop. */
     void end() {
         ask(new ElectionAsk.Close());
         objections.stop();
@@ -180,7 +181,7 @@ class ElectionDriver implements KernelSetup.Listener {
 
     // --- requests
 
-    /** Passes a request to the kernel. On the loop. */
+    /** Passes a request to the kernel. Called on the event loop. */
     public void ask(Ask ask) {
         host.requestNow(ask);
     }
@@ -190,7 +191,9 @@ class ElectionDriver implements KernelSetup.Listener {
         return host.request(() -> translate(request));
     }
 
-    /** Passes the request of an attached kernel. On the loop. */
+    /**
+     * Passes a request from an attached kernel to the election's kernel, without queueing it. Called on the event loop.
+     */
     void requestNow(ElectionRequest request) {
         ask(translate(request));
     }

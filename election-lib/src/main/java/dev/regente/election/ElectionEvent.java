@@ -8,8 +8,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event of the election on this node. All events come in one order; {@link Kind#ELECTED} and {@link Kind#REVOKED}
- * alternate, and each pair has one token.
+ * An event of the election on this node. Events are delivered in the order in which they happened; {@link Kind#ELECTED}
+ * and {@link Kind#REVOKED} alternate, and both events of a pair carry the same token.
  *
  * @param kind the kind of event
  * @param node the leader, peer or target; null if none
@@ -36,13 +36,13 @@ public record ElectionEvent(
         STARTED,
         /** A peer is suspected to have failed. */
         SUSPECT,
-        /** A suspected peer was heard again. */
+        /** A message from a suspected peer has arrived, so the peer is no longer suspected. */
         TRUST,
         /** The known leader changed. */
         LEADER,
         /** This node leads. */
         ELECTED,
-        /** No majority has answered for a while; the leadership ends soon unless one does. */
+        /** No majority has answered for a while; the leadership ends soon unless a majority answers. */
         AT_RISK,
         /** This node does not lead any more. */
         REVOKED,
@@ -57,8 +57,8 @@ public record ElectionEvent(
     }
 
     /**
-     * Returns the event for a notice of the election's kernel; null if there is none. This is meant for simulations,
-     * which run that kernel themselves.
+     * Converts a notice of the election's kernel (its state machine) to an event; returns null if the notice has no
+     * corresponding event. This is meant for simulations, which run that kernel themselves.
      */
     public static @Nullable ElectionEvent of(Notice notice, NodeId self, long nanos, long wallMillis) {
         if (notice instanceof ElectionNotice.Suspected it) {

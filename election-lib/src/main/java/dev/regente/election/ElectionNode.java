@@ -26,15 +26,15 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>All elections share the node's connections, its heartbeat, its disk writes and its callback thread; each has a
- * kernel, a record of votes, a leadership and a token of its own, and the end or failure of one does not affect the
- * others. An election may be opened at any time and on the nodes in any order: a node on which it is not open counts as
- * down.
+ * state machine, a record of votes, a leadership and a token of its own, and the end or failure of one does not affect
+ * the others. An election may be opened at any time and on the nodes in any order: a node on which it is not open
+ * counts as down.
  *
- * <p>All elections have the cluster, peers, safety level, algorithm and times of the node; each has its own priority
- * and preemption policy. Thread-safe.
+ * <p>All elections have the cluster, peers, safety level, algorithm and timing settings of the node; each has its own
+ * priority and preemption policy. Thread-safe.
  */
 public final class ElectionNode implements AutoCloseable {
-    /** The most elections that are open on one node at one time. */
+    /** The maximum number of elections that can be open on one node at the same time. */
     public static final int MOST_ELECTIONS = BundleWriter.MAX_ELECTIONS;
 
     final NamedElectionsNode<Election> node;
@@ -138,7 +138,9 @@ public final class ElectionNode implements AutoCloseable {
         node.requireGeneration().loop.isolate(isolated);
     }
 
-    /** Releases every leadership of this node at once, and stops, as {@link Election#close} does for one. */
+    /**
+     * Releases every leadership of this node at once, and stops, as {@link Election#close} does for a single election.
+     */
     @Override
     public void close() {
         node.close();

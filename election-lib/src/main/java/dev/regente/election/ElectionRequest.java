@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public sealed interface ElectionRequest {
 
     /**
-     * Returns this request as the election's kernel gets it. This is meant for simulations, which run that kernel
-     * themselves.
+     * Converts this request to the form that the election's kernel (its state machine) accepts. This is meant for
+     * simulations, which run that kernel themselves.
      */
     default Ask toAsk() {
         if (this instanceof HandOff it) {
@@ -77,8 +77,8 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Sets whether this node may be a candidate; it may at the start. A leader that becomes ineligible goes on leading
-     * until it steps down.
+     * Sets whether this node may be a candidate; every node is eligible at the start. A leader that becomes ineligible
+     * goes on leading until it steps down.
      *
      * @param reason a short reason, which {@link Election#explain} shows
      */
@@ -99,7 +99,7 @@ public sealed interface ElectionRequest {
 
     /** Requires that the next term is greater than {@code term}. */
     record TermFloor(long term) implements ElectionRequest {
-        /** Refuses a number that is not a term. */
+        /** Rejects a number outside the valid range of terms. */
         public TermFloor {
             dev.regente.election.protocol.ElectionMessage.checkTerm(term);
         }

@@ -93,7 +93,9 @@ final class ElectionState {
         return current != null && current.lead().isValid() ? current.lead() : null;
     }
 
-    /** Returns the known leader. The result names this node if and only if {@link #findValidLead} returns a leadership. */
+    /**
+     * Returns the known leader. The result names this node if and only if {@link #findValidLead} returns a leadership.
+     */
     Leadership leadership() {
         OwnLeadership current = ownLead;
         if (current != null && current.lead().isValid()) {
@@ -161,7 +163,10 @@ final class ElectionState {
         dropsCallbacks = true;
     }
 
-    /** Returns whether an {@code onElected} has not begun, or an {@code onRevoked} has not returned. */
+    /**
+     * Returns whether the application has yet to learn of a change of leadership: a queued {@code onElected} has not
+     * begun, or an {@code onRevoked} has not returned.
+     */
     boolean isApplicationBehind() {
         return deliveredLead != announcedLead;
     }
@@ -179,7 +184,7 @@ final class ElectionState {
         return announcedLead != null;
     }
 
-    /** Returns whether this lead was announced and has not ended. */
+    /** Returns whether the leadership {@code lead} was announced and has not ended. */
     boolean leads(Lead lead) {
         return announcedLead == lead;
     }
@@ -199,8 +204,8 @@ final class ElectionState {
     }
 
     /**
-     * Begins or extends a leadership. Returns false if the application has seen it run out, so that the kernel must end
-     * it.
+     * Begins or extends a leadership. Returns false if the application has already seen the leadership expire, in which
+     * case the kernel must end it.
      */
     boolean extend(long token, long untilNanos) {
         OwnLeadership current = ownLead;
@@ -226,8 +231,8 @@ final class ElectionState {
     }
 
     /**
-     * Handles a notice of the kernel, other than the extension of a leadership. Returns its event, or null if there is
-     * none.
+     * Handles a notice of the kernel, other than the extension of a leadership. Returns the corresponding event, or
+     * null if there is none.
      */
     @Nullable
     ElectionEvent onNotice(Notice notice, long nanos) {
@@ -263,8 +268,7 @@ final class ElectionState {
             }
         }));
         // Set these only after queueCallback(), which may run out of memory: onRevoked must follow if and only if
-        // onElected was
-        // queued.
+        // onElected was queued.
         announcedLead = lead;
         announcedNanos = nanos;
         revokeAfterFailure = revoke;
@@ -318,7 +322,7 @@ final class ElectionState {
         queueCallbackIfIdle("listener", () -> callbacks.listener.accept(event));
     }
 
-    /** Returns the result of a leadership transfer, which the kernel decides during {@code ask}. */
+    /** Runs {@code ask}, which requests a leadership transfer from the kernel, and returns the kernel's decision. */
     HandOffResult handOff(@Nullable NodeId target, Runnable ask) {
         String left = leftReason;
         lastHandOff = new HandOffResult(false, target, left == null ? "not-answered" : left);
@@ -406,7 +410,7 @@ final class ElectionState {
         }
     }
 
-    /** Returns a callback that calls {@code onRevoked}, unless an earlier one has done so for this lead. */
+    /** Returns a callback that calls {@code onRevoked}, unless it has already been called for this leadership. */
     private Runnable createRevocationOnce(Lead lead, RevokeReason reason) {
         Runnable call = withFailureCounting("onRevoked", callbacks.createRevocationTask(lead, reason));
         return () -> {

@@ -41,7 +41,7 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
         return reason;
     }
 
-    /** Means that this node may be elected and may lead. */
+    /** Returns the result for a node that may be elected and may lead. */
     public static Eligibility eligible() {
         return ELIGIBLE;
     }

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a {@link Node}, from a start to the next stop or failure: its storage, its registration in the lease
- * store, its event loop and its kernels. It starts from the durable records, as a new process would. Its fields do not
- * change after {@link #listen}.
+ * store, its event loop and its kernels (the protocols' state machines). It starts from the durable records, as a new
+ * process would. Its fields do not change after {@link #listen}.
  */
 final class Generation implements NodeLoop.Owner {
     /** The callbacks from a generation to its node. Called on the event loop. */
@@ -54,7 +54,7 @@ final class Generation implements NodeLoop.Owner {
 
     private final Owner node;
     private final CallbackThread callbacks;
-    /** The checks that hold for all elections of the node. */
+    /** The eligibility checks that apply to all elections of the node. */
     private final List<EligibilityWatch> sharedChecks = new ArrayList<>();
 
     private StoreLink store = StoreLink.NONE;
@@ -134,7 +134,7 @@ final class Generation implements NodeLoop.Owner {
         loop.listen();
     }
 
-    /** Adds an eligibility check that holds for all elections. */
+    /** Adds an eligibility check that applies to all elections. */
     void addSharedCheck(EligibilityWatch.Check check) {
         sharedChecks.add(createEligibilityWatch(config.self().toString(), check));
     }
@@ -142,7 +142,7 @@ final class Generation implements NodeLoop.Owner {
     /** Connects an election to its new driver, which then answers the application's queries. */
     void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
-        // An observer needs its checks, because it may get a vote later.
+        // An observer needs the eligibility checks too, because it may become a voter later.
         if (driver.config.roster().member(config.self()).role() != Roster.Role.WITNESS) {
             checks.addAll(sharedChecks);
             if (election.state.callbacks.check != null) {

@@ -56,9 +56,9 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Returns a lease store whose candidate opens no port and connects to no other. It then reads the row three times
-     * per lease, and notices a killed leader only when its lease is over. It can transfer the leadership only by
-     * stepping down.
+     * Returns a lease store whose candidate opens no port and does not connect to other candidates. The candidate then
+     * reads the election's row three times per lease duration, and notices a killed leader only when its lease is over.
+     * It can transfer the leadership only by stepping down.
      */
     public JdbcRegister withoutPort() {
         return new JdbcRegister(database, place, settings.address(), false, settings.interval());
@@ -70,14 +70,14 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Returns a lease store that uses the tables in this schema, spelled exactly, if the schema of the connection has
-     * none.
+     * Returns a lease store that uses the tables in this schema, spelled exactly, if the connection's own schema does
+     * not contain them.
      */
     public JdbcRegister orInSchema(String schema) {
         return withTablePlace(place.orInSchema(schema));
     }
 
-    /** Returns a lease store with which an election does not start if a table is missing. */
+    /** Returns a lease store that never creates tables. If a table is missing, the election fails to start. */
     public JdbcRegister neverCreateTables() {
         return withTablePlace(place.neverCreating());
     }

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class Lead {
     private static final long MILLI = 1_000_000L;
     /**
-     * How much later a leadership may end by the wall clock, which has a resolution of a millisecond and is corrected
-     * in small steps.
+     * The tolerance that is added to the wall-clock expiry time, because the wall clock has a resolution of a
+     * millisecond and is corrected in small steps.
      */
     private static final long SLACK_MILLIS = 20;
 
@@ -31,8 +31,8 @@ public final class Lead {
     private volatile long leaseEndNanos;
 
     /**
-     * The expiry time on both clocks. The wall clock is needed because the monotonic clock may stand still while a
-     * machine is suspended.
+     * The expiry time on the monotonic clock and on the wall clock. The wall clock is needed because the monotonic
+     * clock may stand still while a machine is suspended.
      */
     private record Expiry(long nanos, long wallMillis) {
         static Expiry fromMonotonicTime(long nanos) {
@@ -55,8 +55,8 @@ public final class Lead {
     /**
      * Creates a leadership without an election, for tests and for other {@link LeaderElection}s.
      *
-     * @param token 1 or more
-     * @param lasts the result of {@link #isValid}, called on the thread that calls {@link #isValid}
+     * @param token the fencing token, 1 or more
+     * @param lasts supplies the result of {@link #isValid}; it is called on the thread that calls that method
      */
     public static Lead of(long token, BooleanSupplier lasts) {
         if (token < 1) {

@@ -61,7 +61,8 @@ public interface LeaderElection {
 
     /**
      * Returns how far this node's wall clock is ahead of the cluster's time, which is the median of the nodes' wall
-     * clocks; negative if it is behind. Computed at this moment: a clock that was set a second ago is already compared.
+     * clocks; negative if it is behind. The offset is computed at each call, so it reflects even a very recent change
+     * of this node's clock.
      *
      * <p>The result is empty if the cluster's time is unknown: no other node has reported its time yet, or no majority
      * of the known clocks agrees, as with two nodes whose clocks differ. Differences of less than a second mean little,

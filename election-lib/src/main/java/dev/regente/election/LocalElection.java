@@ -40,7 +40,8 @@ final class LocalElection {
     }
 
     /**
-     * Creates the kernel for the next generation, and its driver. This is where the kind of election is chosen.
+     * Creates the kernel (the protocol's state machine) for the next generation, and its driver. The configuration
+     * decides whether a lease store, a majority or nothing confirms the leader.
      *
      * @param self the number of this node, which a lease store assigns again at each restart
      */

@@ -23,14 +23,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The driver of an election whose leaders a majority of voters confirms. It adds the state of this voter, and passes
- * changes of the members to the network and the attached kernels.
+ * The driver of an election in which a majority of voters confirms the leader. In addition to what
+ * {@link ElectionDriver} does, it reports whether this node can vote, and passes membership changes to the network and
+ * to the attached kernels (the application's own state machines).
  */
 final class MajorityDriver extends ElectionDriver implements MemberService.Host {
     private final ElectionKernel kernel;
     /** Handles operators' requests to list and change the members; null if the members cannot change. */
     private @Nullable MemberService memberService;
-    /** The members since the last change; null if there was none. */
+    /** The membership that the latest change produced; null if the members have never changed. */
     private volatile @Nullable Configuration changed;
 
     private List<String> warnings = List.of();
@@ -86,8 +87,9 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
                     explanation.detail("toldBy").orElse(""));
             attachments.forEach(Attachment::notifyRestoredFromCopy);
             if (!attachments.isEmpty()) {
-                // Drop the queued messages of the attached kernels. The new boot number would overtake them, and peers
-                // would then treat them as messages sent after the restore.
+                // Drop the queued messages of the attached kernels. Otherwise the election's next message, which
+                // carries this node's increased restart count, would overtake them, and peers would treat them as
+                // messages sent after the restore.
                 loop().reconnect("this node reconnects, because its data may be an old copy");
             }
         }

@@ -24,14 +24,14 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Lists and changes the members of a running cluster, from any machine that has its key or a certificate. The leader
- * carries out a change in steps, so a caller may stop waiting and repeat the call later. Each call may take seconds.
+ * Lists and changes the members of a running cluster, from any machine that has the cluster's shared key or a
+ * certificate. The leader carries out a change in steps, so a caller may stop waiting and repeat the call later. Each
+ * call may take seconds.
  *
  * <pre>{@code
  * Members members = election.members();
- * members.add(4, "10.0.0.4:7101", step -> log.info(step));  // start node 4 before, with itself as an observer in its peers
- * members.remove(2, step -> {});
- * }</pre>
+ * members.add(4, "10.0.0.4:7101", step -> log.info(step));  // start node 4 before, with itself as an observer in its
+ * peers members.remove(2, step -> {}); }</pre>
  */
 public final class Members {
     private final MemberClient client;
@@ -126,7 +126,7 @@ public final class Members {
                                 .toList()));
     }
 
-    /** Returns the members as the leader knows them; without a leader, as the first member that answers does. */
+    /** Returns the leader's list of members or, if there is no leader, the list of the first member that answers. */
     public List<Member> list() throws RefusedException, InterruptedException {
         return ((MemberAnswer.Listing) throwIfRefused(client.list()))
                 .members().stream()

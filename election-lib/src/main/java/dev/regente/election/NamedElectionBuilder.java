@@ -74,7 +74,8 @@ public final class NamedElectionBuilder {
 
     /**
      * See {@link ElectionBuilder#eligibleWhen(EligibilityCheck)}. Called for this election only, in addition to the
-     * check of the node, where common conditions such as a database belong. Up to 32 checks of a node run at one time.
+     * node's own check. Put conditions that all elections share, such as the availability of a database, into the
+     * node's check. Up to 32 checks of a node run at one time.
      */
     public NamedElectionBuilder eligibleWhen(EligibilityCheck check) {
         return eligibleWhen(check, Callbacks.CHECK_INTERVAL, Callbacks.CHECK_TIMEOUT);
@@ -131,7 +132,7 @@ public final class NamedElectionBuilder {
     /**
      * Joins the election. The node takes part until the election or the node is closed. Does not wait for a leader.
      *
-     * @return the election; its {@link Election#close} ends this node's part in it, and a later call starts another
+     * @return the election; {@link Election#close} makes this node leave it, after which it can be opened again
      * @throws IllegalStateException if the node does not run, has this election open already, or has too many elections
      *     open
      */

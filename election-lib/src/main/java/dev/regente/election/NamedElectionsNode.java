@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node with many named elections, which share one channel and one record file, and are opened and closed while the
- * node runs.
+ * A node with many named elections, which share one network channel and one file of votes, and are opened and closed
+ * while the node runs.
  *
  * @param <E> the type of the handle that the application gets for each open election
  */

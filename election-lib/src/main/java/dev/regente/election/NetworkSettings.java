@@ -23,9 +23,9 @@ record NetworkSettings(ElectionConfig config) {
     /**
      * Returns the configuration of this node's network.
      *
-     * @param identity the random number of this node's data directory
-     * @param electionsOnly whether the connections carry only messages of elections. These are no secret, so a shared
-     *     key is enough
+     * @param identity the random number that identifies this node's data directory
+     * @param electionsOnly whether the connections carry only messages of elections. Such messages need no encryption,
+     *     so authentication with a shared key is enough
      * @param moreFacts settings that must be equal on all nodes, in addition to {@link #sharedSettings}
      * @param service the address of this node's application; null if it advertises none
      */
@@ -46,7 +46,7 @@ record NetworkSettings(ElectionConfig config) {
                 all,
                 formatProfile(service),
                 List.of(),
-                // The candidates of a lease store have a key too.
+                // Candidates that use a lease store also authenticate each other with a shared key.
                 config.insecure()
                         || config.leaseStore() != null
                         || (electionsOnly && config.security() instanceof Security.SharedKey),
@@ -94,7 +94,7 @@ record NetworkSettings(ElectionConfig config) {
         return own.role().name() + " " + own.priority() + (service == null ? "" : " " + service.encodeForPeers());
     }
 
-    /** Reads the {@link #formatProfile} of a peer. */
+    /** Parses the role and priority from a text that a peer has created with {@link #formatProfile}. */
     static Roster.Member parseProfile(NodeId peer, String profile) {
         String[] words = profile.split(" ", -1);
         return new Roster.Member(peer, Roster.Role.valueOf(words[0]), Integer.parseInt(words[1]));

@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
- * Queries take it too, because the threads of a generation call the application before its transition is complete.
+ * Queries take the monitor too, because a new generation's threads may call the application before the transition to
+ * {@code RUNNING} is complete.
  */
 abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);
@@ -52,7 +53,7 @@ abstract class Node implements Generation.Owner {
         RUNNING,
         /** The generation has failed, and its thread opens the next one. */
         RECOVERING,
-        /** The generation has ended by itself, and none follows. */
+        /** The generation has ended by itself, and no new generation will be started. */
         HALTED,
         /** The generation is releasing its resources. Its thread then sets {@link #STOPPED}. */
         STOPPING,
@@ -91,7 +92,10 @@ abstract class Node implements Generation.Owner {
     /** Returns the elections in which this node takes part. */
     abstract List<LocalElection> elections();
 
-    /** Opens the stores of the kernels, and lets the generation {@linkplain Generation#listen listen}. May block. */
+    /**
+     * Opens the durable stores of the elections, and lets the generation {@linkplain Generation#listen open its port}.
+     * May block.
+     */
     abstract void prepare(Generation next) throws StorageException, MeshException;
 
     /**
@@ -137,7 +141,7 @@ abstract class Node implements Generation.Owner {
                 .orElse(known);
     }
 
-    /** Returns whether this node runs, or will again after its failure. */
+    /** Returns whether this node is running, or is about to restart after a failure. */
     boolean isRunningOrRecovering() {
         return state == State.RUNNING || state == State.RECOVERING;
     }

@@ -8,7 +8,10 @@ public enum RevokeReason {
     HANDED_OFF,
     /** The leadership was given up on request. */
     STEPPED_DOWN,
-    /** A follower had voted in a higher term; a leadership with a new token follows at once. */
+    /**
+     * A follower had voted in a higher term, so this node ends its leadership and at once begins a new one with a
+     * larger token.
+     */
     RENEWED,
     /** The machine was suspended, or its clocks stood still: the lease may be over. */
     CLOCK_GAP,

@@ -17,7 +17,8 @@ public sealed interface Security {
     record None() implements Security {}
 
     /**
-     * All nodes have one key. Every frame is authenticated, and none is encrypted. {@code regente key FILE} makes one.
+     * All nodes share one secret key. Traffic is authenticated but not encrypted. The command {@code regente key FILE}
+     * creates a key file.
      *
      * @param file the key file, which only its owner may read
      */
@@ -36,7 +37,7 @@ public sealed interface Security {
      */
     record Certificates(
             Path certificate, @Nullable Path key, @Nullable Path password, Path authority) implements Security {
-        /** Refuses a certificate that does not have exactly one of a key and a password. */
+        /** Throws unless exactly one of {@code key} and {@code password} is given. */
         public Certificates {
             if ((key == null) == (password == null)) {
                 throw new IllegalArgumentException("give either a PEM certificate and its key file,"

@@ -4,9 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 
 /**
- * Ranks the nodes of a cluster for each name by rendezvous hashing (Thaler and Ravishankar, 1998): every node gets
- * about the same number of names. The names of a node that is down are spread evenly over the others, and no other name
- * moves. The ranks depend only on names and numbers: they are the same on all machines and in all versions.
+ * Spreads the leadership of many named elections over the nodes of a cluster. For each election name it ranks the nodes
+ * by rendezvous hashing (Thaler and Ravishankar, 1998), so every node is the preferred leader of about the same number
+ * of elections. If a node is down, its elections are spread evenly over the others, and no other election moves. The
+ * ranks depend only on election names and node numbers: they are the same on all machines and in all versions.
  */
 public final class Spread {
     private Spread() {}
@@ -15,8 +16,8 @@ public final class Spread {
      * Returns the priority of a node for an election name, from 0 for the last choice to {@code nodes.size() - 1} for
      * the preferred leader.
      *
-     * @param name of the election
-     * @param node one of the nodes
+     * @param name the name of the election
+     * @param node the number of the node to rank, which must be in {@code nodes}
      * @param nodes the numbers of all nodes that may lead, in any order, the same on all nodes
      */
     public static int priority(String name, int node, Collection<Integer> nodes) {
@@ -34,7 +35,10 @@ public final class Spread {
         return rank;
     }
 
-    /** Returns a priority that orders nodes in the same way, for a lease store, where the set of nodes is not known. */
+    /**
+     * Returns a priority that orders nodes as {@link #priority(String, int, Collection)} does, but needs no list of
+     * nodes. It is used with a lease store, where the set of nodes is not known.
+     */
     static int priority(String name, int node) {
         return (int) (computeScore(name, node) >>> 33);
     }

@@ -66,7 +66,10 @@ final class WarmUp {
         return warmUp.leads.get();
     }
 
-    /** Isolates each leader, and reconnects it once there is another. Returns the number of leaderships so far. */
+    /**
+     * Starts three nodes and causes repeated failovers: it isolates the current leader, and reconnects that node once
+     * another has been elected. Returns the number of leaders that this warm-up has elected so far.
+     */
     int run(Algorithm algorithm) {
         List<Election> nodes = new ArrayList<>();
         BlockingQueue<Integer> elected = new LinkedBlockingQueue<>();

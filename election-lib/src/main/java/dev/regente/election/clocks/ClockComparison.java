@@ -15,7 +15,7 @@ import java.util.TreeSet;
  * the known clocks, if more than half of them are close to it. Otherwise nobody can tell which clock is right, as with
  * two nodes that differ.
  *
- * @param self the node that compares
+ * @param self the node that makes the comparison, called "this node" below
  * @param agreed whether the cluster's time is known
  * @param offsets how far each known clock is ahead (negative if behind). The reference is the cluster's time if
  *     {@code agreed} is true, and otherwise this node's clock
@@ -24,14 +24,14 @@ import java.util.TreeSet;
 public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration> offsets, Set<NodeId> off) {
 
     /**
-     * A clock, compared with the one of this node.
+     * The offset of a node's wall clock from this node's wall clock.
      *
      * @param aheadMillis how far it is ahead of this node's clock, negative if it is behind
      * @param errorMillis the largest possible error of {@code aheadMillis}
      */
     public record Reading(long aheadMillis, long errorMillis) {}
 
-    /** Copies the map and the set, in the order of the nodes. */
+    /** Copies {@code offsets} and {@code off}, sorted by node number. */
     public ClockComparison {
         offsets = Collections.unmodifiableMap(new TreeMap<>(offsets));
         off = Collections.unmodifiableSet(new TreeSet<>(off));

@@ -29,7 +29,7 @@ public final class CheckThreads {
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(),
                 work -> Waits.daemon(name, work));
-        // Discards checks after the end of the node.
+        // Discard checks that are submitted after the shutdown.
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 

@@ -13,14 +13,17 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
 /**
- * Calls one eligibility check periodically while it has listeners, and notifies them when the result changes. Used on
- * the event loop only; the check itself runs on another thread, and the loop does not wait for it.
+ * Periodically calls one eligibility check (the application's test of whether this node may lead), and notifies
+ * listeners when the result changes. The check is called only while there are listeners. Used on the event loop only;
+ * the check itself runs on another thread, and the loop does not wait for it.
  */
 public final class EligibilityWatch {
     private static final Log LOG = Log.of(EligibilityWatch.class).queued();
     private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
 
-    /** The result for an exception that cannot be described, usually for lack of memory. */
+    /**
+     * The result that is used if the check throws and its exception cannot be formatted, usually for lack of memory.
+     */
     private static final Objection FAILED = new Objection("its eligibility check failed", true);
 
     private final String name;
@@ -57,7 +60,7 @@ public final class EligibilityWatch {
     /**
      * Creates a watch that has no listeners yet.
      *
-     * @param name of the node or election, for the log
+     * @param name the name of the node or election, for the log
      * @param threads the executor that runs the check
      * @param loop runs tasks on the thread of the timers
      */
@@ -108,7 +111,7 @@ public final class EligibilityWatch {
         }
     }
 
-    /** Calls the check, on a thread for checks. */
+    /** Calls the check, and converts an exception to an objection. Runs outside the event loop. */
     private Objection call() {
         try {
             return check.question().call();

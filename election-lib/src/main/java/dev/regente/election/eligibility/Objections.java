@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * Combines all reasons why this node should not lead one election, from the application's requests and from its
- * eligibility checks. A single objection makes the node ineligible. Used on the event loop only.
+ * Combines all reasons why this node should not be the leader of an election, from the application's requests and from
+ * its eligibility checks. A single objection makes the node ineligible. Used on the event loop only.
  */
 public final class Objections {
     private final List<EligibilityWatch> checks;
@@ -18,7 +18,7 @@ public final class Objections {
     private ElectionAsk.Eligible requested = new ElectionAsk.Eligible(true, "");
 
     /**
-     * Creates a set without objections.
+     * Creates an instance that has no objections yet.
      *
      * @param leads whether this node leads
      * @param election receives the requests to the election that follow from objections
@@ -58,7 +58,9 @@ public final class Objections {
         stepDownIfObjected();
     }
 
-    /** Steps down after an election if a check has objected meanwhile. */
+    /**
+     * Called when this node has become the leader. Steps down if a check has meanwhile reported that it must not lead.
+     */
     public void onElected() {
         stepDownIfObjected();
     }

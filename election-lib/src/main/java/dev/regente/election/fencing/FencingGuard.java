@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * nothing after a newer one was admitted. Work that never ends keeps the next leader out, so keep it short: it should
  * not wait for the network, a user or a device.
  *
- * <p>All writers of the resource must use its guards; other writes are not protected.
+ * <p>Every writer of the protected resource must go through a guard; writes that bypass it are not protected.
  */
 public interface FencingGuard {
 

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The fencing token of an HTTP request, as a header: {@code Fencing-Token: 42}. A leader that writes to a server sends
- * it; the server parses it, and does the work inside its own guard.
+ * it; the server parses it, and handles the request inside its own {@link FencingGuard}.
  *
  * <pre>{@code
  * long token = FencingHeader.parse(request.header(FencingHeader.NAME));   // IllegalArgumentException: 400

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * still protects if somebody deletes the lock file.
  *
  * <p>While this process has locked the token file, it must not open and close that file again, because closing it would
- * release the lock. So the file is opened under the monitor of the JVM's lock, and other threads read the token from
- * that lock instead of the file.
+ * release the lock. So the file is opened only under the monitor of the {@link JvmLock}, which also caches the token;
+ * other threads read the cached token instead of the file.
  */
 final class GuardLock {
     static final String OTHER_PROCESS = "another process";
@@ -30,7 +30,10 @@ final class GuardLock {
         this.jvm = jvm;
     }
 
-    /** Waits for the locks of the JVM and of the lock file. */
+    /**
+     * Acquires the first two locks, the {@link JvmLock} and the lock on {@code lockFile}, and waits for them if
+     * necessary.
+     */
     static GuardLock acquire(JvmLock jvm, Path lockFile, GuardWait wait) throws IOException {
         GuardWait.throwIfInterrupted();
         try {

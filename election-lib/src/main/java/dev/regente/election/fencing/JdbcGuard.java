@@ -112,8 +112,8 @@ public final class JdbcGuard {
 
     /**
      * Returns the statement by which {@link #prepare} creates the table, if you create your tables yourself. On Oracle
-     * the types and the first name differ: {@code "RESOURCE" VARCHAR(100)} with its quotes, and {@code token
-     * NUMBER(19)}.
+     * the column types and the name of the first column differ: {@code "RESOURCE" VARCHAR(100)} with its quotes, and
+     * {@code token NUMBER(19)}.
      */
     public String tableDefinition() {
         return formatCreateTable(place.qualify(table), Dialect.OTHER);
@@ -136,7 +136,7 @@ public final class JdbcGuard {
                 database, it -> new TokenRow(findTable(database, it, place), resource, 0).addIfMissing(it));
     }
 
-    /** Finds the table through a borrowed connection, which must not have used its transaction yet. */
+    /** Finds the guard's table through {@code connection}, on which no statement of a transaction may have run yet. */
     private Table findTable(DataSource database, Connection connection, TablePlace where) throws SQLException {
         TenantTables tables = Tables.of(database, connection, where);
         Table known = tables.findCached(connection, where.qualify(table));
@@ -154,8 +154,9 @@ public final class JdbcGuard {
     }
 
     /**
-     * Checks a token in the caller's transaction, and stores it if it is the largest. As the first statement it refuses
-     * early; as the last one it holds the lock for the shortest time; both are correct.
+     * Checks a token in the caller's transaction, and stores it if it is the largest. It may be called anywhere in the
+     * transaction: at the beginning it rejects a stale token early, and at the end it holds the row lock for the
+     * shortest time.
      *
      * <p>The check protects only the current transaction, and cannot detect that it has ended. If your code catches a
      * deadlock, or runs DDL on MySQL, the database goes on in a new transaction without the lock: roll back after any
@@ -173,8 +174,8 @@ public final class JdbcGuard {
 
     /**
      * Does the same as {@link #admit} directly before the commit, and keeps a pause of this process from blocking the
-     * next leader: if the session then stays idle for the limit, PostgreSQL, MySQL and MariaDB end it. Each statement
-     * waits for at most twice the limit.
+     * next leader: if the session then stays idle for {@code limit}, PostgreSQL, MySQL and MariaDB end it. Each
+     * statement waits for at most twice the limit.
      *
      * @param database the {@code DataSource} that was passed to {@link #prepare}; its table is used
      * @return an action that restores the session's idle timeout; run it after the commit or rollback, before the
@@ -281,7 +282,7 @@ public final class JdbcGuard {
      * older leaders are committed and visible, and no others follow. It waits only for their transactions that are open
      * already.
      *
-     * @throws StaleTokenException if a larger one was seen
+     * @throws StaleTokenException if a larger token was seen
      */
     public void seal(DataSource database, long token) throws SQLException {
         seal(database, new TokenClaim(database, token, null));

@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Reads and writes the token file of a {@link FileGuard}. The file holds two copies of the token, each with a checksum,
- * so far apart that one interrupted write damages only one of them. The second is written only after the first is on
- * disk. So after any crash one copy is intact, and not older than the last finished write.
+ * Reads and writes the token file of a {@link FileGuard}. The file holds two copies of the largest fencing token seen
+ * so far, each with a checksum, so far apart that one interrupted write damages only one of them. The second is written
+ * only after the first is on disk. So after any crash one copy is intact, and not older than the last finished write.
  */
 final class TokenFile {
     private static final long MAGIC = 0x5245_4746_454e_4345L; // REGFENCE

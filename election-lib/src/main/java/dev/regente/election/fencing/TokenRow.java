@@ -117,9 +117,9 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     /**
-     * Returns the beginning of a statement that must act on the latest version of the row. With
-     * {@code innodb_snapshot_isolation}, MariaDB would refuse it whenever another guarded transaction has committed
-     * since this one first read a table.
+     * Returns an SQL prefix that makes a statement act on the latest version of the row, or an empty text if no prefix
+     * is needed. With {@code innodb_snapshot_isolation}, MariaDB would otherwise refuse the statement whenever another
+     * guarded transaction has committed since the current one first read a table.
      */
     private String chooseLatestRowPrefix(Connection connection) throws SQLException {
         String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";

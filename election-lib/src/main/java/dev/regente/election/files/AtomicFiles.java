@@ -27,7 +27,7 @@ public final class AtomicFiles {
     private static final int MAX_TRIES = 100;
     private static final long PAUSE_NANOS = 20_000_000;
 
-    /** Whether the first fsync of a directory succeeded. */
+    /** Whether each directory supports fsync, judging by the first attempt. */
     private static final ConcurrentMap<Path, Boolean> FORCEABLE = new ConcurrentHashMap<>();
 
     private AtomicFiles() {}
@@ -39,8 +39,8 @@ public final class AtomicFiles {
     }
 
     /**
-     * Creates a directory and its parents. An existing one may be a symbolic link, which early releases of Java 17
-     * refuse.
+     * Creates a directory and its parents. Unlike {@link Files#createDirectories} in early releases of Java 17, this
+     * method accepts a symbolic link to an existing directory.
      *
      * @throws IOException if the directory cannot be created; if a regular file is in the way, the message names it
      */
@@ -111,7 +111,8 @@ public final class AtomicFiles {
     /**
      * Calls fsync on a directory, so that newly created or renamed files survive a power failure. Not every system
      * supports that: Windows cannot open directories (and does not need to), and shared folders of virtual machines
-     * refuse. The first call finds out; a failure after an earlier success is a disk failure.
+     * refuse. The first call for a directory finds out whether fsync is supported; a failure after an earlier success
+     * is a disk failure.
      */
     public static void makeDurable(Path directory) throws IOException {
         Boolean forceable = FORCEABLE.get(directory);

@@ -8,8 +8,9 @@ import java.util.Properties;
  * have locked: a lock of the operating system belongs to the whole process, and on POSIX it ends as soon as the process
  * closes <em>any</em> descriptor of that file.
  *
- * <p>Two web applications do not share static fields. So the state is a system property, and the interned name of that
- * property is the monitor. The state is text, because programs that print all system properties expect text.
+ * <p>Code in different class loaders, such as two web applications, does not share static fields. So the state is a
+ * system property, and the interned name of that property is the monitor. The state is text, because programs that
+ * print all system properties expect text.
  */
 public final class JvmLock {
     /** Read once, because tests replace and restore the whole properties object. */
@@ -124,7 +125,10 @@ public final class JvmLock {
         }
     }
 
-    /** Returns the number that the owner shares with all threads of this JVM; negative if there is none. */
+    /**
+     * Returns the number that the holder of this lock has published with {@link #setValue}, such as a cached value from
+     * the locked file; negative if it has published none.
+     */
     public long value() {
         synchronized (name) {
             State now = readState();

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentMap;
  * must have the {@link JvmLock} of the file, so that no other code of this process opens and closes it.
  */
 public final class ProcessLock {
-    /** The locked bytes. On Windows other processes cannot read them. */
+    /** The range of bytes to lock. On Windows other processes cannot read locked bytes. */
     public enum Range {
         /** All bytes, for files that serve only as locks. Older releases lock this range too. */
         ALL(0, Long.MAX_VALUE),

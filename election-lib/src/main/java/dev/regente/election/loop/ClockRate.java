@@ -7,8 +7,8 @@ import java.util.List;
  * Compares the rates of the clocks of two nodes, by the times at which one sends and the other receives messages. A
  * node cannot detect a difference alone if its system corrects all of its clocks together. Not thread-safe.
  *
- * <p>Messages can be delayed, so only the fastest of each second counts. The network can become slower for a moment, so
- * only a difference that lasts for some seconds is reported.
+ * <p>Messages can be delayed, so only the least delayed message of each second is used. The network can become slower
+ * for a moment, so only a difference that lasts for some seconds is reported.
  */
 public final class ClockRate {
     private static final long SECOND_NANOS = 1_000_000_000L;
@@ -26,12 +26,13 @@ public final class ClockRate {
     private final List<Double> excesses = new ArrayList<>();
 
     /**
-     * The time of receipt and the delay of a message. Two clocks measure the delay, so only differences have a meaning.
+     * The time of receipt and the delay of a message. The delay includes the unknown offset between the two nodes'
+     * clocks, so only the difference between two delays is meaningful.
      */
     private record Message(long receivedNanos, long lagNanos) {}
 
     /**
-     * Creates a measurement without messages.
+     * Creates an instance that has recorded no message yet.
      *
      * @param maxPpm the largest normal difference, in parts per million
      */

@@ -10,8 +10,8 @@ import java.nio.file.Path;
  *
  * @param beforeNanos the monotonic clock before the others were read
  * @param wallNanos the wall clock
- * @param uptimeNanos the time since the machine was started, with suspensions; {@link #NO_UPTIME} if the system does
- *     not report it
+ * @param uptimeNanos the time since the machine was started, including time spent suspended; {@link #NO_UPTIME} if the
+ *     system does not report it
  * @param afterNanos the monotonic clock after the others were read
  */
 public record ClockReading(long beforeNanos, long wallNanos, long uptimeNanos, long afterNanos) {

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 public final class ClockWatch {
     private static final long MILLI = 1_000_000L;
     /**
-     * The shortest stop that is reported. It is more than the resolution of the clocks, and within the safety margin of
-     * any sensible lease.
+     * The shortest standstill of the monotonic clock that is reported. It is more than the resolution of the clocks,
+     * and within the safety margin of any sensible lease.
      */
     private static final long TOLERANCE_NANOS = 20 * MILLI;
 
@@ -39,14 +39,14 @@ public final class ClockWatch {
     }
 
     /**
-     * Returns whether the last detected stop may have been a suspension of the machine; otherwise the wall clock was
-     * set.
+     * Returns whether the last detected standstill may have been a suspension of the machine; otherwise the wall clock
+     * was set.
      */
     public boolean maybeSuspended() {
         return uptime == null || detector.wasSuspended();
     }
 
-    /** Describes the most likely cause of the last detected stop. */
+    /** Describes the most likely cause of the last detected standstill. */
     public String describeCause() {
         return detector.wasSuspended()
                 ? "the machine was suspended"

@@ -21,7 +21,7 @@ public final class Log {
         this.isAlwaysQueued = isAlwaysQueued;
     }
 
-    /** Returns the log with the name of this class. */
+    /** Returns the log that is named after {@code type}. */
     public static Log of(Class<?> type) {
         return of(type.getName());
     }
@@ -31,7 +31,10 @@ public final class Log {
         return new Log(LoggerFactory.getLogger(name), false);
     }
 
-    /** Returns the same log for code that must not wait on any thread, such as {@code close()}. */
+    /**
+     * Returns a variant of this log that queues its lines whichever thread calls it. It is meant for code that must
+     * never block, such as {@code close()}.
+     */
     public Log queued() {
         return new Log(logger, true);
     }

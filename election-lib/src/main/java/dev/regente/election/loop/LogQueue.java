@@ -20,8 +20,8 @@ public final class LogQueue {
     private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     /**
-     * A queued log line. Its {@code run} method reports how many lines were dropped after it; a lambda for that would
-     * need memory on the writer's thread.
+     * A queued log line. Its {@code run} method reports how many lines were dropped after it; the line itself is the
+     * {@link Runnable}, so that the writer's thread need not allocate a lambda when memory is exhausted.
      */
     private final class Line implements Runnable {
         private final Runnable write;
@@ -114,8 +114,9 @@ public final class LogQueue {
     }
 
     /**
-     * Waits for the lines that are queued now, for at most a second. The time for which the log has been blocked counts
-     * too, so that many calls do not add up. A thread of a node does not wait.
+     * Waits for at most a second until the lines that are queued now have been written. The time for which the current
+     * line has already been blocked is deducted, so that repeated calls do not each wait a second. Returns at once on a
+     * {@link SupervisedThread}.
      */
     public void flush() {
         Line last;

@@ -2,8 +2,8 @@ package dev.regente.election.loop;
 
 /**
  * Reads the clocks of the machine; no other class of this library reads a clock for its decisions. The monotonic clock
- * counts nanoseconds, may be negative, and may stop while the machine is suspended. The wall clock serves only to
- * detect that.
+ * counts nanoseconds, may be negative, and may stop while the machine is suspended. The wall clock is used only to
+ * detect such a stop.
  */
 public final class NanoClock {
     private NanoClock() {}
@@ -14,8 +14,8 @@ public final class NanoClock {
     }
 
     /**
-     * Returns the wall clock in milliseconds. It may be set at any time: use it only to detect that the other clock was
-     * stopped.
+     * Returns the wall clock in milliseconds. It may be set at any time: use it only to detect that the monotonic clock
+     * was stopped.
      */
     public static long wallMillis() {
         return System.currentTimeMillis();

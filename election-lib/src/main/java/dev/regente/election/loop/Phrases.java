@@ -28,7 +28,10 @@ public final class Phrases {
                 : String.join(", ", all.subList(0, all.size() - 1)) + " " + conjunction + " " + last;
     }
 
-    /** Translates a kernel's reason for not voting into a plain clause, such as "its data directory is new, ...". */
+    /**
+     * Translates the election protocol's internal reason why a node does not vote into a plain clause, such as "its
+     * data directory is new, ...".
+     */
     public static String nonVotingReason(String kernelReason) {
         String sentence =
                 Explanation.of(Explanation.NON_VOTING, "reason", kernelReason).toSentence();

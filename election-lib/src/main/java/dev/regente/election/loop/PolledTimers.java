@@ -1,7 +1,8 @@
 package dev.regente.election.loop;
 
 /**
- * Timers of a thread that has no event loop, and fires them when it has nothing else to do. Used on that thread only.
+ * Timers for a thread that has no event loop. The thread calls {@link #fireNext} whenever it is idle. Used on that
+ * thread only.
  */
 public final class PolledTimers implements Timers {
     private final TimerQueue queue = new TimerQueue();

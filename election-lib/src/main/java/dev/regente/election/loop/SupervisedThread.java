@@ -146,7 +146,7 @@ public final class SupervisedThread {
         }
     }
 
-    /** Waits a moment, except after a first failure, which is handled at once. */
+    /** Sleeps briefly before a retry. Does not sleep after the first failure, so that the first retry is immediate. */
     private static void pause(int earlierFailures) {
         if (earlierFailures > 0) {
             // Clear the interrupt flag, because an interrupted thread would not wait.

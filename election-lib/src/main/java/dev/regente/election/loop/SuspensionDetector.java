@@ -4,10 +4,10 @@ package dev.regente.election.loop;
  * Detects that the machine was suspended: its monotonic clock, which measures leases, may have stopped while other
  * clocks continued. Reads no clock itself. Not thread-safe.
  *
- * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership without need,
- * but the opposite error would permit two leaders. A clock that is set back or corrected slowly does not count as a
- * suspension. Linux corrects both clocks together; Windows corrects only the wall clock, which then runs up to 50 %
- * faster for minutes.
+ * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership needlessly, but
+ * overlooking a real suspension could permit two leaders. A clock that is set back or corrected slowly does not count
+ * as a suspension. Linux corrects both clocks together; Windows corrects only the wall clock, which then runs up to 50
+ * % faster for minutes.
  */
 public final class SuspensionDetector {
     private final long toleranceNanos;
@@ -18,8 +18,8 @@ public final class SuspensionDetector {
     /**
      * Creates a detector that has no clock reading yet.
      *
-     * @param toleranceNanos the longest stop that is ignored. It should be more than the resolution of the clocks, and
-     *     much less than a lease
+     * @param toleranceNanos the longest standstill of the monotonic clock that is ignored. It should be more than the
+     *     resolution of the clocks, and much less than a lease
      * @param correctsWallAlone whether the system corrects only the wall clock. Readings must then be frequent: up to
      *     half of the time between them counts as a correction
      */

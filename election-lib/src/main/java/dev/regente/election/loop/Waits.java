@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Helpers for starting daemon threads, and for waiting with a time limit, because the application may have blocked any
- * thread.
+ * Helpers for starting daemon threads and for waiting with a time limit. Waits are limited because application code may
+ * block the awaited thread forever.
  */
 public final class Waits {
     /** The longest wait for an event loop, a disk or a callback. */
@@ -18,8 +18,8 @@ public final class Waits {
 
     /**
      * Waits for a future, and returns false if it fails or the time runs out. An interrupt does not end the wait, but
-     * the interrupt flag is kept. An interrupted process is probably about to exit, and without this node's last
-     * messages the others would have to wait for its lease to expire.
+     * the interrupt flag is kept. The reason is that an interrupt usually precedes the exit of the process, and a node
+     * that exits before it has released its leadership makes the other nodes wait for its lease to expire.
      */
     public static boolean await(Future<?> future, long millis) {
         long end = NanoClock.nanos() + TimeUnit.MILLISECONDS.toNanos(millis);

@@ -29,8 +29,8 @@ public sealed interface MemberAnswer {
     /**
      * The list of members that the answering node knows.
      *
-     * @param behind the voters that must still store this list before the next change; empty unless the answer comes
-     *     from the leader
+     * @param behind the voters that have yet to store this list before the next change can begin; empty unless the
+     *     answer comes from the leader
      */
     record Listing(List<Line> members, List<NodeId> behind) implements MemberAnswer {
         /** Returns the leader that the node knows. */

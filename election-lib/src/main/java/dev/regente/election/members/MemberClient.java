@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The admin client for membership: finds the leader of a cluster, and asks it to list or change the members. Each call
  * blocks, and may take seconds. Not thread-safe.
  *
- * <p>The numbered rules are in {@code docs/internals/protocol/confirmation.md}.
+ * <p>Rule numbers such as R15 refer to {@code docs/internals/protocol/confirmation.md}.
  */
 public final class MemberClient {
     private static final long PAUSE_NANOS = 100_000_000;
@@ -105,8 +105,8 @@ public final class MemberClient {
     }
 
     /**
-     * Queues the members that a node has listed. Its leader goes first, with the address that this node reports for
-     * it.
+     * Queues the members that a node has listed. The leader in {@code listing} goes first, with the address that the
+     * listing gives for it.
      */
     private void queueMembers(Listing listing, Deque<NodeId> nodes) {
         for (Line each : listing.members()) {
@@ -154,9 +154,9 @@ public final class MemberClient {
 
     /**
      * Returns whether the new node could never vote: its data directory is outdated, or it is the only voter of its own
-     * cluster, which makes its directory outdated when it meets this cluster (rule R15). The leader cannot see that,
-     * and would count on its vote. Returns false if the node does not answer, because it may start later or be behind a
-     * firewall.
+     * cluster, which makes its directory outdated when it meets this cluster (rule R15). The leader cannot detect this
+     * condition, and would count on the new node's vote. Returns false if the node does not answer, because it may
+     * start later or be behind a firewall.
      */
     private boolean probeWhetherNodeCannotJoin(MemberRequest.Add add) throws InterruptedException {
         if (lastLeader == null || lastLeader.equals(add.id())) {

@@ -123,7 +123,7 @@ final class MemberCodec {
         return id.number() + "=" + address;
     }
 
-    /** Reads the number of {@code 4} or {@code 4=HOST:PORT}. */
+    /** Parses the node number from a word such as {@code 4} or {@code 4=HOST:PORT}. */
     private static NodeId parseNode(String word) {
         String number = word.split("=", 2)[0];
         if (!number.matches("[1-9][0-9]{0,8}")) {

@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Decides who may change the members. Only certificates identify a client; with a shared key, everybody who has the
- * key may change them.
+ * Decides who may change the members of a cluster. Only certificates identify a client; with a shared key, everybody
+ * who has the key may change them.
  *
  * @param named the nodes whose certificates may change the members; if it is empty, every certificate may
  */
@@ -16,7 +16,7 @@ public record MemberRights(Set<NodeId> named) {
     /** Allows every certificate to change the members, except that of a removed node. */
     public static final MemberRights ALL = new MemberRights(Set.of());
 
-    /** Copies the numbers. */
+    /** Makes an immutable copy of {@code named}. */
     public MemberRights {
         named = Set.copyOf(named);
     }

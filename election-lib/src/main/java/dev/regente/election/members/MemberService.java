@@ -48,16 +48,22 @@ public final class MemberService {
 
     /** The functions of the election that this service uses. They are called on the event loop. */
     public interface Host {
-        /** Returns the members with their addresses: those of the last change, or of the settings. */
+        /**
+         * Returns the members with their addresses: the list from the latest change, or the configured list if there
+         * has been no change.
+         */
         List<Member> members();
 
         /** Returns why the members of this cluster can never change; empty if they can. */
         Optional<String> findReasonMembersAreFixed();
 
-        /** Returns why an attached kernel cannot switch to these members yet; empty if all can. */
+        /**
+         * Returns why one of the application's attached state machines cannot switch to the members {@code next} yet;
+         * empty if all of them can.
+         */
         Optional<String> findReasonToWait(Roster next);
 
-        /** Hands a request to the kernel, which handles it at once. */
+        /** Passes a request to the kernel (the election's state machine), which handles it at once. */
         void ask(Ask ask);
     }
 
@@ -91,7 +97,7 @@ public final class MemberService {
         refused = reason;
     }
 
-    /** Answers the text of a request with the text of an answer. */
+    /** Decodes a request, handles it, and returns the encoded answer. */
     public String answer(String question, AdminRequest.Asker asker) {
         try {
             return MemberCodec.encode(answer(MemberCodec.decodeRequest(question), asker));

@@ -23,10 +23,10 @@ public final class StoredMembers {
     }
 
     /**
-     * Returns a warning, with the command that fixes the mismatch, for each setting of a node that its stored members
-     * override.
+     * Returns a warning, with the command that fixes the mismatch, for each configured setting of a node that the
+     * stored list of members overrides.
      *
-     * @param settings this node as its settings describe it
+     * @param settings the node's configured number, role and address
      */
     public static List<String> describeOverriddenSettings(Member settings, List<Member> stored) {
         NodeId self = settings.id();

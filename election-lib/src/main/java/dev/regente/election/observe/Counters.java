@@ -143,7 +143,7 @@ public final class Counters implements ElectionMetrics {
         return slack.count();
     }
 
-    /** Returns the number of records that became durable. */
+    /** Returns the number of completed disk writes of this node's votes. */
     public long writes() {
         return writes.count();
     }

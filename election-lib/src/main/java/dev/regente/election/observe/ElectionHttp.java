@@ -41,8 +41,8 @@ import java.util.stream.Collectors;
  *
  * <p>By default it listens on loopback. It has neither authentication nor encryption: to give others access, use a
  * reverse proxy that you trust. Limits: 16 requests at a time, no request bodies. When more arrive, requests that are
- * older than half a second are dropped, the oldest first, so clients that never finish theirs block nobody. Needs the
- * module {@code jdk.httpserver}.
+ * older than half a second are dropped, the oldest first, so that clients that never finish their requests cannot block
+ * other clients. Needs the module {@code jdk.httpserver}.
  */
 public final class ElectionHttp implements AutoCloseable {
     private static final int BACKLOG = 64;
@@ -51,10 +51,10 @@ public final class ElectionHttp implements AutoCloseable {
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
 
     /**
-     * One election, or a node with many.
+     * What the endpoint reports on: a single election, or a node with many elections.
      *
      * @param elections returns all open elections, in the order of their names
-     * @param state explains whether the node itself takes part
+     * @param state returns an explanation of the node's own state, such as running or stopped
      */
     private record Source(
             ElectionConfig config, boolean isOfMany, Supplier<List<Election>> elections, Supplier<Explanation> state) {}

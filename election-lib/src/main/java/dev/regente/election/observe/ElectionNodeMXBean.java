@@ -23,13 +23,13 @@ public interface ElectionNodeMXBean {
     /** Returns warnings about this configuration. */
     String[] getAdvice();
 
-    /** Returns the number of the known leader of this election, 0 if none. */
+    /** Returns the number of the known leader of the named election, 0 if none. */
     int leader(String election);
 
-    /** Returns the fencing token of this node's leadership in this election, or 0 if it does not lead. */
+    /** Returns the fencing token of this node's leadership in the named election, or 0 if it does not lead. */
     long token(String election);
 
-    /** Explains why this node leads this election, or which node does, or why there is no leader. */
+    /** Explains why this node leads the named election, or which node does, or why there is no leader. */
     String explain(String election);
 
     /**
@@ -39,8 +39,8 @@ public interface ElectionNodeMXBean {
     String handOff(String election, int target);
 
     /**
-     * Gives up this leadership, if this node has it, and keeps the node from being a candidate for {@code millis}
-     * milliseconds. Returns false if the election is not open.
+     * Gives up the leadership of the named election, if this node has it, and keeps the node from being a candidate for
+     * {@code millis} milliseconds. Returns false if the election is not open.
      */
     boolean stepDown(String election, long millis);
 }

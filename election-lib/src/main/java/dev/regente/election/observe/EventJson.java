@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code event} is {@code started}, {@code suspect} and {@code trust} (with {@code peer}), {@code leader}, {@code
  * elected}, {@code revoked}, or {@code explain} for all others. {@code leader} and {@code term} are those known after
- * the event, {@code token} is that of the leadership that begins or ends. The formatter remembers the leader, so use
- * one for each election. Not thread-safe.
+ * the event, {@code token} is that of the leadership that begins or ends. The formatter remembers the leader, so use a
+ * separate formatter for each election. Not thread-safe.
  */
 public final class EventJson {
     private final int self;
@@ -54,7 +54,10 @@ public final class EventJson {
                 .toString();
     }
 
-    /** Returns the value of {@code event} for a kind. Kinds without a value of their own map to {@code explain}. */
+    /**
+     * Returns the value of the JSON field {@code event} for a kind of event. Kinds without a value of their own map to
+     * {@code explain}.
+     */
     public static String word(Kind kind) {
         return switch (kind) {
             case STARTED -> "started";

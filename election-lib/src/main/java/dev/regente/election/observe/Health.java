@@ -5,7 +5,9 @@ import dev.regente.election.kernel.Explanation;
 import java.util.Optional;
 import java.util.Set;
 
-/** Health checks of a node, as for {@link ElectionHttp}'s {@code /live} and {@code /ready}. */
+/**
+ * The liveness and readiness checks of a node, which {@link ElectionHttp} serves at {@code /live} and {@code /ready}.
+ */
 public final class Health {
     private static final Set<String> NOT_ALIVE = Set.of(
             Explanation.STOPPED,

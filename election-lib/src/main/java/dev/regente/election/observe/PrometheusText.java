@@ -55,12 +55,18 @@ final class PrometheusText {
         values.forEach((key, value) -> writeLine(name, labels + formatLabel(label, key), value));
     }
 
-    /** Writes one value for each election, without a label for an election that has no name. */
+    /**
+     * Writes a gauge with one line for each election. The keys of {@code values} are election names; if a name is
+     * empty, the label {@code election} is omitted.
+     */
     void writeGauge(String name, String help, Map<String, ? extends Number> values) {
         writeGauge(name, help, "election", values);
     }
 
-    /** Writes one value for each value of a label, and no label for an empty one. */
+    /**
+     * Writes a gauge with one line for each entry of {@code values}. The entry's key becomes the value of
+     * {@code label}; if the key is empty, the label is omitted.
+     */
     void writeGauge(String name, String help, String label, Map<String, ? extends Number> values) {
         writeHeader(name, help, "gauge");
         values.forEach(

@@ -14,7 +14,7 @@ public final class QueuedLog {
         this.log = log;
     }
 
-    /** Returns the log with the name of this class. */
+    /** Returns the log that is named after {@code type}. */
     public static QueuedLog of(Class<?> type) {
         return new QueuedLog(Log.of(type));
     }

@@ -27,7 +27,7 @@ final class RollingFile {
     private final int keep;
     private @Nullable BufferedWriter out;
     private long bytes;
-    /** The first line of each further file, or null. */
+    /** The line with which each new file begins after a rotation; null if there is no header. */
     private @Nullable String header;
 
     private boolean failing;

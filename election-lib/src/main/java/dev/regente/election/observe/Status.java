@@ -36,7 +36,7 @@ final class Status {
                 .toString();
     }
 
-    /** Begins an object with the name of the election, if it has one. */
+    /** Creates a JSON object that contains the name of the election, or an empty object if the election has no name. */
     private static JsonLine startObject(Election election) {
         JsonLine line = new JsonLine();
         return election.name().isEmpty() ? line : line.with("election", election.name());

@@ -18,9 +18,9 @@ import java.util.function.Consumer;
  * Election election = Election.builder("orders")....trace(trace).build().start();
  * }</pre>
  *
- * <p>Lines are flushed when no more are queued: a kill of the process loses the last moments and may cut the last line.
- * If the disk is too slow, lines are dropped, and a line {@code {"lost":N}} gives their number. A failed write is
- * logged once.
+ * <p>Lines are flushed when no more are queued: if the process is killed, the most recent lines are lost and the last
+ * line may be incomplete. If the disk is too slow, lines are dropped, and a line {@code {"lost":N}} gives their number.
+ * A failed write is logged once.
  */
 public final class TraceLog implements Consumer<String>, AutoCloseable {
     /** The smallest permitted file size, which leaves room for several lines. */

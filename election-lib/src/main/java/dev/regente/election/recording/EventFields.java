@@ -12,7 +12,10 @@ import java.util.Map;
 public final class EventFields {
     private EventFields() {}
 
-    /** Returns the subject of an event, such as its timer; {@code otherwise} if it has none. */
+    /**
+     * Describes what an event concerns: a timer, a disk write, a peer or a request. Returns {@code otherwise} for all
+     * other events.
+     */
     public static String subject(Event<?> event, String otherwise) {
         if (event instanceof Event.TimerFired<?> timer) {
             return timer.timer();
@@ -30,7 +33,7 @@ public final class EventFields {
         return otherwise;
     }
 
-    /** Adds a record that the kernel has asked to write. */
+    /** Adds to {@code event} a record that the kernel (the traced state machine) has asked to write to disk. */
     public static void addWrite(JsonLine event, String store, long ticket, Value record) {
         event.add(
                 "wrote",

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Flattens a saved state to a map from paths to texts, so that two states can be compared line by line. */
+/**
+ * Flattens the saved state of a state machine, which is a tree of values, to a map from field paths to texts, so that
+ * two states can be compared line by line.
+ */
 public final class FlatState {
     /** The maximum number of lines of a state; the rest is dropped. */
     public static final int MAX_LINES = 400;
@@ -45,8 +48,8 @@ public final class FlatState {
     }
 
     /**
-     * Returns the changes between two saved states. Fast after a single event, because equal parts are not converted to
-     * text.
+     * Returns the changes between two saved states. This is fast if little has changed, because equal parts are not
+     * converted to text.
      */
     public static Map<String, String> change(Value before, Value after) {
         if (!(before instanceof Value.Rec old)

@@ -27,7 +27,7 @@ public final class JsonLine {
         return with(name, new Whole(text));
     }
 
-    /** Adds an item to the list in this field. */
+    /** Appends {@code item} to the list in the field named {@code list}, and creates that list if necessary. */
     @SuppressWarnings("unchecked")
     public void add(String list, Object item) {
         ((List<Object>) fields.computeIfAbsent(list, name -> new ArrayList<>())).add(item);

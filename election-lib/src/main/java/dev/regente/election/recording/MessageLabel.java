@@ -10,11 +10,12 @@ import java.util.Set;
 public record MessageLabel(String type, String content) {
     private static final int MAX_CONTENT = 200;
     /**
-     * The types of routine messages: those of the library, and the names that students commonly use in their kernels.
+     * The types of routine messages: those of the library, and the names that students commonly use in their own
+     * protocols.
      */
     private static final Set<String> ROUTINE_TYPES =
             Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK", "HEARD", "BATIMENTO");
-    /** The fields of the library's messages that a reader needs; the others serve retries and leases. */
+    /** The fields of the library's messages that a label shows. The other fields only concern retries and leases. */
     private static final Set<String> LIBRARY_FIELDS = Set.of("node", "ids", "nominee", "term");
 
     /** Creates the label of a message from its text in a trace, such as {@code Election[ids=[n5, n6]]}. */

@@ -6,9 +6,12 @@ import dev.regente.election.protocol.ElectionNotice;
 import java.util.List;
 import java.util.Map;
 
-/** The role that a node has published: whether it leads, the highest term it reported, and the leader it follows. */
+/**
+ * Tracks, for a trace, the role that a node has announced in its notices: whether it leads, the highest term it
+ * reported, and the leader it follows.
+ */
 public final class PublishedRole {
-    /** The paths of the last published leader in the saved states of the kernels. */
+    /** The field paths under which the election protocols save the leader that they last announced. */
     private static final List<String> LEADER_PATHS = List.of("following.told", "leader");
 
     private static final String TERM_PATH = "following.toldTerm";

@@ -14,15 +14,17 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A proxy between a kernel and its host that writes a trace line for each event and its effects. It changes neither
- * events nor effects. Sent and received messages of different nodes are matched when the files are read. Used on the
- * thread of the host; the consumer of the lines must not block.
+ * A proxy between a kernel (a protocol's state machine) and the host that runs it. The proxy writes a trace line for
+ * each event and its effects. It changes neither events nor effects. Sent and received messages of different nodes are
+ * matched only later, when the trace files are read. Used on the thread of the host; the consumer of the lines must not
+ * block.
  *
  * @param <M> the protocol's messages
  */
 public final class RecordingKernel<M> implements Kernel<M>, Host<M> {
     /**
-     * After this many events the whole state is written again, so that a reader of only the newest file soon knows it.
+     * After this many events the whole state is written again, so that a reader who has only the newest trace file can
+     * soon reconstruct the state.
      */
     private static final int EVENTS_PER_WHOLE_STATE = 256;
 

@@ -9,8 +9,9 @@ import java.util.Set;
 
 /**
  * Timers with the same period that fire together, so that the heartbeats of many elections travel in one frame. Timers
- * that fire together form a <em>round</em>. A timer never fires early. It may fire up to an eighth of the period late,
- * until it has joined the main round; from then on it keeps its period exactly. Used on the event loop only.
+ * that fire together form a <em>round</em>. A timer never fires early. One round is the <em>main round</em>, which all
+ * timers join eventually. Until a timer has joined it, the timer may fire up to an eighth of the period late; from then
+ * on it keeps its period exactly. Used on the event loop only.
  */
 final class AlignedTimers {
     private static final int STEPS = 8;

@@ -26,8 +26,8 @@ public final class CallbackThread {
     private static final Log LOG = Log.of(CallbackThread.class).queued();
 
     /**
-     * Enough for one failure that queues several callbacks for each election of a node ({@code
-     * BundleWriter.MAX_ELECTIONS}).
+     * The queue length above which the node stops. It leaves room for a failure that queues several callbacks for each
+     * election of a node ({@code BundleWriter.MAX_ELECTIONS}).
      */
     private static final int MAX_QUEUED = 262_144;
 

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes the kernels' records to disk on a dedicated thread. Records that were queued while the disk was busy are
- * written as one batch, with one fsync for each file. Never interrupt the thread, because that would close its file
- * channels. An unexpected error, such as an {@code OutOfMemoryError}, fails the event loop, because it is then unknown
- * which records were written.
+ * Writes the records of a node's state machines (kernels) to disk on a dedicated thread. Records that were queued while
+ * the disk was busy are written as one batch, with one fsync for each file. Never interrupt the thread, because that
+ * would close its file channels. An unexpected error, such as an {@code OutOfMemoryError}, fails the event loop,
+ * because it is then unknown which records were written.
  *
  * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is
  * gone, writes are no longer reported at all. Reporting them as failed would make a supervisor restart the node with an
@@ -153,7 +153,7 @@ final class DiskThread {
             return;
         }
         loop.reportFailure(e);
-        // The loop abandons this thread, which must not write anything after the lost records.
+        // Some records may have been lost, so this thread must not write any later ones.
         abandoned = true;
     }
 

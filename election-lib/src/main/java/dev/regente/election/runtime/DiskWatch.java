@@ -14,7 +14,10 @@ final class DiskWatch {
     private static final Log LOG = Log.of(DiskThread.class).queued();
     private static final int MIN_TICKS_UNTIL_HUNG = 5;
 
-    /** Elections succeed with writes of up to half a timeout, so a disk that is only slow stays far below this. */
+    /**
+     * A write counts as hung after this many election timeouts. Elections succeed with writes of up to half a timeout,
+     * so a disk that is merely slow stays far below this limit.
+     */
     private static final int TIMEOUTS_UNTIL_HUNG = 4;
 
     private final String logName;

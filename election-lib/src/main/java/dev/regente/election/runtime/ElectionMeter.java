@@ -4,7 +4,10 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 
-/** Derives the metrics of an election from the events and notices of its kernel. Used on the event loop only. */
+/**
+ * Derives the metrics of an election from the events and notices of its kernel (the protocol's state machine). Used on
+ * the event loop only.
+ */
 public final class ElectionMeter {
     /**
      * A timer this late means that the process was paused. On a busy machine timers are only some milliseconds late.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A kernel with its stores and listeners, ready to run on a node.
+ * A kernel (a protocol's deterministic state machine) with its stores and listeners, ready to run on a node.
  *
  * @param name the name of the kernel and of its channel, which must be unique on the node and the same on all nodes
  * @param kernel the protocol, not started yet

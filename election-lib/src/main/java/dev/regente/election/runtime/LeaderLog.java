@@ -18,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Writes the log lines about a node's elections: who leads, why there is no leader, and what endangers the next
- * failover. The same event in many elections is merged into one line. The caller supplies the time and the log. Used
- * on the event loop only.
+ * Writes the log lines about a node's elections: who leads, why there is no leader, and which problems could make the
+ * next failover fail. The same event in many elections is merged into one line. The caller supplies the time and the
+ * log. Used on the event loop only.
  */
 final class LeaderLog {
     private static final long SECOND = 1_000_000_000L;
@@ -50,7 +50,10 @@ final class LeaderLog {
         /** Says which links or disk are too slow for the settings; empty if none is. */
         Optional<String> describeTimingProblem();
 
-        /** Returns whether this node is a candidate that only waits for the lease of an unknown holder to expire. */
+        /**
+         * Returns whether this node could become the leader, but must first wait for a lease to expire whose holder it
+         * does not know.
+         */
         boolean waitsForUnknownHolder(String election);
 
         /** Returns the state of an election that has no leader, as {@code Explanation.toSentence} gives it. */
@@ -115,10 +118,10 @@ final class LeaderLog {
     }
 
     /**
-     * Creates a log without elections.
+     * Creates a log that watches no election yet.
      *
-     * @param driftPpm the permitted drift of a clock in parts per million; a larger difference between two nodes is
-     *     logged too. 0 if nothing depends on clocks
+     * @param driftPpm the permitted drift of a clock in parts per million; a warning is logged if two nodes' clock
+     *     rates differ by more than twice this. Pass 0 to turn that check off
      */
     LeaderLog(NodeId self, Roster roster, long driftPpm, View view, Consumer<String> info, Consumer<String> warn) {
         this.self = self;

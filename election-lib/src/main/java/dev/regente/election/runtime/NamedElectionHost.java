@@ -64,8 +64,8 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     }
 
     /**
-     * Queues requests until the start, which must be the first event of a kernel. Does nothing once the election is
-     * closed.
+     * Passes a request to the election's state machine. Before the start the request is queued, because the start must
+     * be the first event that the state machine sees. Does nothing once the election is closed.
      */
     @Override
     public void requestNow(Ask ask) {

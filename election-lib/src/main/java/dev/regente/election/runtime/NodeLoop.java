@@ -31,9 +31,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops the threads of a node, and lets other threads run tasks on its event loop. The kernels and the
- * network share the event loop; the disk and the lease store have a thread each. Thread-safe, except for the methods
- * that must be called on the event loop.
+ * Starts and stops the threads of a node, and lets other threads run tasks on its event loop. The kernels (the
+ * protocols' state machines) and the network share the event loop; the disk and the lease store have a thread each.
+ * Thread-safe, except for the methods that must be called on the event loop.
  *
  * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the
  * disk thread, such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once,
@@ -105,8 +105,8 @@ public final class NodeLoop {
      * @param config the network configuration; its channels are replaced, by one for each kernel and one to compare
      *     clocks
      * @param kernels the kernels, in the order in which they are started
-     * @param sharing one more channel, for elections that are opened and closed while the node runs; null if there are
-     *     none
+     * @param sharing an additional channel, shared by elections that are opened and closed while the node runs; null if
+     *     there are none
      * @param callbacks the thread of the application's callbacks; the node stops if its queue grows too long
      * @throws MeshException if the system cannot open a selector
      */
@@ -372,7 +372,7 @@ public final class NodeLoop {
     /**
      * Opens an election on the shared channel.
      *
-     * @param first called on the event loop; the election receives the requests of this task before any others
+     * @param first called on the event loop; requests that {@code first} sends reach the election before any others
      */
     public void open(NamedElectionHost election, Runnable first) {
         run(() -> {

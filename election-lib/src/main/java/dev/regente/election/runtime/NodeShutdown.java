@@ -21,7 +21,7 @@ final class NodeShutdown {
 
     private static final int MEMORY_PROBES = 10;
     private static final long MEMORY_PROBE_NANOS = 10_000_000L;
-    /** How long the end of a node waits for the lease store. */
+    /** How long a shutdown waits for the leadership to be released in the lease store. */
     private static final long STORE_MILLIS = 2_000;
 
     private final String logName;

@@ -58,7 +58,8 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     /**
-     * Turns on the log of leaders, and of wall clocks that differ by more than is tolerated. Call it before the start.
+     * Turns on the logging of leader changes, and of wall clocks that differ by more than {@code tolerance}. Call it
+     * before the start.
      */
     void enableLeaderLog(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
         this.needsMajority = needsMajority;
@@ -107,7 +108,7 @@ final class NodeWatch implements LeaderLog.View {
 
     // --- clocks
 
-    /** Tells the kernels if the monotonic clock stood still, as in a suspended machine. */
+    /** Notifies the node's state machines if the monotonic clock stood still, as in a suspended machine. */
     void checkClocks() {
         long gap = clocks.measureStoppedNanos();
         if (gap > 0) {
@@ -188,14 +189,17 @@ final class NodeWatch implements LeaderLog.View {
 
     @Override
     public Optional<String> describeTimingProblem() {
-        // All elections of a node have the same times and voters.
+        // All elections of a node have the same timing settings and voters, so checking one is enough.
         return node.hosts().stream()
                 .filter(host -> host.setup().election() != null)
                 .findFirst()
                 .flatMap(host -> host.setup().listener().describeTimingProblem());
     }
 
-    /** Compares the round trips and disk writes of this node with the settings of an election by majority. */
+    /**
+     * Describes how this node's round trips or disk writes are too slow for the timeout and lease in {@code settings};
+     * empty if they are fast enough.
+     */
     Optional<String> describeTimingProblem(ElectionSettings settings, Roster roster) {
         long writeNanos = node.disk.recentWriteNanos(RECENT_WRITE_TIMEOUTS * settings.timeoutNanos());
         return TimingCheck.describeProblem(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);

@@ -23,7 +23,10 @@ import java.util.function.LongSupplier;
  * wall clock shows at once, and the clock of a disconnected peer still counts.
  */
 final class PeerClocks implements Mesh.Receiver {
-    /** The name of the channel. The name of a kernel has no dot. */
+    /**
+     * The name of the network channel for clock readings. The dot keeps it distinct from the channels of protocols,
+     * whose names cannot contain one.
+     */
     static final String CHANNEL = "wall.clocks";
 
     private static final int ASK = 1;

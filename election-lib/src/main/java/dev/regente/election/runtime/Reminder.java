@@ -9,7 +9,7 @@ final class Reminder {
     private long nextNanos;
 
     /**
-     * Creates a reminder without a problem.
+     * Creates a reminder for a problem that has not occurred yet.
      *
      * @param delaysNanos the delays before the first warning, the second and so on; the last one is repeated
      */

@@ -18,8 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Holds the components of a running node: the hosts of its kernels, and the network, disk thread and lease store that
- * they share. Forwards network events to the kernels. Once the node runs, it is used on the event loop only.
+ * Holds the components of a running node: the hosts that run its kernels (the protocols' state machines), and the
+ * network, disk thread and lease store that they share. Forwards network events to the kernels. Once the node runs, it
+ * is used on the event loop only.
  */
 final class RunningNode implements Mesh.Listener {
     final NodeId self;
@@ -32,7 +33,10 @@ final class RunningNode implements Mesh.Listener {
     final SplittableRandom random = new SplittableRandom();
     final KernelEventQueue events;
     final NodeWatch watch;
-    /** The channel that elections share, numbered after the others; null if there is none. */
+    /**
+     * The channel that named elections share; null if there is none. Its number follows those of the kernels' own
+     * channels.
+     */
     final SharedChannel shared;
     /** Completes when the node has ended. */
     final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -46,8 +50,8 @@ final class RunningNode implements Mesh.Listener {
     /**
      * Creates the hosts of the kernels, and starts nothing.
      *
-     * @param config its channels are those of the kernels in this order, then the shared one, if any, then {@link
-     *     PeerClocks#CHANNEL}
+     * @param config the network configuration. It must list the channels of {@code kernels} in order, then the shared
+     *     channel, if any, then {@link PeerClocks#CHANNEL}
      * @param sharing the channel that elections share, or null
      * @param deletedFile see {@link NodeLoop.Owner#findDeletedFile}
      * @param onBroken called with the reason when the node must stop

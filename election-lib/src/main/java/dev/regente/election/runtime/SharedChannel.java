@@ -86,7 +86,7 @@ final class SharedChannel implements Mesh.Receiver {
         }
     }
 
-    /** Closes an election, after its last notices. */
+    /** Closes an election. Call it only after the election has published its last notices. */
     void close(NamedElectionHost host) {
         elections.remove(host.name());
         usedNumbers.clear(host.number());
@@ -121,7 +121,10 @@ final class SharedChannel implements Mesh.Receiver {
         node.events.runWithFrozenClock(() -> List.copyOf(elections.values()).forEach(host -> host.onLinkDown(peer)));
     }
 
-    /** Handles a frame of a peer. A malformed one ends the connection, because later frames refer to it. */
+    /**
+     * Handles a frame from a peer. A malformed frame ends the connection, because frames are encoded relative to
+     * earlier ones, so later frames could not be decoded.
+     */
     @Override
     public void onMessage(NodeId peer, byte[] payload) throws MalformedMessage {
         if (!node.isRunning()) {
@@ -166,7 +169,8 @@ final class SharedChannel implements Mesh.Receiver {
         for (Connection connection : connections.values()) {
             for (byte[] bundle : connection.out.takeBundles()) {
                 if (connection.up && !node.mesh.send(connection.peer, channel, bundle)) {
-                    // Later bundles refer to this one, which was dropped, so the peer could not decode them.
+                    // This frame was dropped. Later frames are encoded relative to it, so the peer could not decode
+                    // them.
                     node.mesh.disconnect(connection.peer, "its send queue is full");
                 }
             }

@@ -16,7 +16,7 @@ final class TimingCheck {
     /**
      * Says which times are too long, and which settings to raise; empty if the settings allow for them.
      *
-     * @param roundTripNanos the time in which a majority answers this node
+     * @param roundTripNanos the time until a majority of the voters has answered this node
      * @param writeNanos the duration of a recent disk write, which an acknowledgement may have to wait for
      */
     static Optional<String> describeProblem(ElectionSettings settings, long roundTripNanos, long writeNanos) {
@@ -29,8 +29,8 @@ final class TimingCheck {
         String timeout = "the timeout (" + settings.timeoutNanos() / MILLI + " ms)";
         String lease = "the lease (" + settings.barrierNanos() / MILLI + " ms)";
         String tooShort = !exceedsLease ? timeout : exceedsTimeout ? timeout + " and " + lease : lease;
-        // Under L1 a write may take half of the limit. The other times get a margin of 50 % for clock drift and
-        // jitter.
+        // The liveness guarantee allows a disk write half of the timeout or lease. The heartbeat and the round trip get
+        // a margin of 50 % for clock drift and jitter.
         long advisedMillis = ((needed * 3 + writeNanos) / 2 / MILLI / STEP_MILLIS + 1) * STEP_MILLIS;
         return Optional.of("a round trip to a majority takes " + roundTripNanos / MILLI + " ms"
                 + (writeNanos < MILLI ? "" : " and a disk write " + writeNanos / MILLI + " ms")

@@ -21,8 +21,8 @@ public record CertificateExpiry(Instant end, String what) {
     private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
 
     /**
-     * Finds the earliest expiry on the path from a certificate to its authority. Unrelated certificates in the two
-     * files are ignored, and so is the old certificate of an issuer that was renewed.
+     * Finds the earliest expiry on the path from a certificate to its authority. Unrelated certificates in {@code own}
+     * and {@code authorities} are ignored, and so is the old certificate of an issuer that was renewed.
      */
     public static CertificateExpiry of(OwnCertificate own, List<X509Certificate> authorities) {
         List<X509Certificate> candidates = new ArrayList<>(own.chain());

@@ -18,7 +18,10 @@ final class EllipticCurves {
         return Security.getProviders("KeyFactory.EC") == null;
     }
 
-    /** Throws if this runtime cannot use the key of the certificate with this name for lack of the module. */
+    /**
+     * Throws if {@code key} cannot be used because this runtime lacks elliptic curves. {@code name} identifies the
+     * key's file in the error message.
+     */
     static void requireFor(PublicKey key, String name) throws CredentialException {
         if (areMissing() && Security.getProviders("KeyFactory." + key.getAlgorithm()) == null) {
             throw new CredentialException("the key in " + name + " cannot be used, because " + MISSING);

@@ -15,7 +15,7 @@ final class Hkdf {
     /**
      * Runs the extract step of the RFC.
      *
-     * @param context the last part of each {@code info}
+     * @param context the bytes that {@link #expand} appends to the purpose to form the RFC's {@code info} input
      */
     Hkdf(byte[] salt, byte[] inputKey, byte[] context) {
         this.pseudoRandomKey = computeHmac(salt, inputKey);

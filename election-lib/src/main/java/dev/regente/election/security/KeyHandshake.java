@@ -23,8 +23,8 @@ import java.util.List;
  * </pre>
  *
  * <p>Both nonces are fresh. Every derived key comes from the shared key and a hash of OPEN and of ACCEPT without its
- * proof. So a recording from another connection, direction, node, cluster or choice of key proves nothing here. A state
- * machine without sockets or clock; not thread-safe.
+ * proof. So messages that were recorded on another connection, or for another direction, node, cluster or key, cannot
+ * be replayed. This class is a state machine that uses neither sockets nor a clock. Not thread-safe.
  */
 public final class KeyHandshake {
     /** The length of a nonce in bytes. */
@@ -79,7 +79,7 @@ public final class KeyHandshake {
         return new KeyHandshake(false, cluster, self, null, keys, nonce);
     }
 
-    /** Returns the first payload of the dialler. */
+    /** Creates the OPEN message, with which the dialling side begins the handshake. */
     public byte[] createOpenMessage() {
         ByteWriter out = new ByteWriter();
         out.u8(Control.KEY_OPEN).unsigned(VERSION).text(cluster).node(self).node(peer);
@@ -90,7 +90,7 @@ public final class KeyHandshake {
     }
 
     /**
-     * Handles the next payload of the other side on channel 0.
+     * Handles the next payload of the other side on the control channel.
      *
      * @return the payload of the answer, or null for none
      * @throws MalformedMessage if the payload is not the handshake message that is expected next
@@ -216,8 +216,8 @@ public final class KeyHandshake {
     }
 
     /**
-     * Returns the node that the other side claims to be, or null before it has. The claim is proven once {@link
-     * #isDone}.
+     * Returns the node that the other side claims to be, or null if it has not identified itself yet. The claim is
+     * proven once {@link #isDone}.
      */
     public NodeId peer() {
         return peer;

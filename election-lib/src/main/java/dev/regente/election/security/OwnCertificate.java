@@ -88,7 +88,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         return createContext(factory.getKeyManagers(), trust);
     }
 
-    /** Creates a TLS context; {@code keys} is null for one without a certificate. */
+    /** Creates a TLS context. Pass null as {@code keys} for a context without a certificate of its own. */
     public static SSLContext createContext(KeyManager[] keys, TrustManager[] trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(keys, trust, null);

@@ -35,7 +35,8 @@ final class Pem {
     }
 
     /**
-     * Returns all certificates, in order. Without a block of a certificate, the bytes may be DER or PKCS #7.
+     * Returns all certificates, in order. If the bytes contain no PEM certificate block, they are parsed as DER or PKCS
+     * #7.
      *
      * @param name the name of the file, for messages
      */
@@ -54,7 +55,7 @@ final class Pem {
         try {
             found = found.isEmpty() ? parse(bytes) : found;
         } catch (CertificateException e) {
-            // Omit the cause, because the file may be a key.
+            // Omit the cause, because the file may contain a private key, which the cause might quote.
             throw new CredentialException(none);
         }
         if (found.isEmpty()) {
@@ -70,8 +71,8 @@ final class Pem {
     }
 
     /**
-     * Returns the private key for a public key. It must have no password, and be in PKCS #8 or in the older form of RSA
-     * or EC.
+     * Parses the private key that belongs to {@code publicKey}. The private key must be unencrypted, and in PKCS #8 or
+     * in the older RSA or EC format.
      */
     static PrivateKey parsePrivateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
         EllipticCurves.requireFor(publicKey, name);

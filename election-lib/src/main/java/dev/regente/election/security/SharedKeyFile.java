@@ -109,7 +109,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
     }
 
     /**
-     * Adds a new key before the present ones.
+     * Generates a new key and inserts it at the top of the file, which makes it the preferred key.
      *
      * @return the name of the key
      */

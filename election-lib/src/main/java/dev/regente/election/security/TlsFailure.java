@@ -16,8 +16,8 @@ public final class TlsFailure {
     }
 
     /**
-     * Returns an addition to a reason if this runtime lacks elliptic curves, which the authority or the other side may
-     * use. Otherwise returns an empty text.
+     * Returns a hint to append to an error message if this Java runtime lacks elliptic curves, which a certificate
+     * authority or the peer may use. Otherwise returns an empty text.
      */
     public static String formatRuntimeHint() {
         return EllipticCurves.areMissing() ? " (" + EllipticCurves.MISSING + ")" : "";

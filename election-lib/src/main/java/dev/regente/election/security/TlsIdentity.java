@@ -16,7 +16,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-/** A node's certificate, ready for mutual TLS 1.3; older versions are refused. Immutable. */
+/** A node's certificate, ready for mutual TLS 1.3; older TLS versions are refused. Immutable. */
 public final class TlsIdentity implements Credentials {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
@@ -32,7 +32,7 @@ public final class TlsIdentity implements Credentials {
         this.trust = trust;
     }
 
-    /** Creates an identity after the same checks as the peers will make. */
+    /** Creates the identity of a node, after checking its certificate in the same way as its peers will. */
     static TlsIdentity of(String cluster, NodeId self, OwnCertificate certificate, List<X509Certificate> authorities)
             throws CredentialException {
         X509Certificate own = certificate.chain().get(0);

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
  *
  * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, the marker file of
  * {@link DiskCopyDetector}, which shows whether it was copied, and one file for each store. A listed store must exist
- * and be intact: a directory whose record is missing is refused so that the node never starts again at term 0 (rule R13
- * in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between
- * leaves an unused file, which is created again.
+ * and be intact: a directory in which a store's file is missing is refused, so that the node never starts again at term
+ * 0 (rule R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash
+ * in between leaves an unused file, which is created again.
  */
 public final class DataDirectory implements AutoCloseable {
     private static final String RECORD = "record";
@@ -159,7 +159,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** Returns the random number of this directory, never 0. */
+    /** Returns the random number that identifies this directory; never 0. */
     public long identity() {
         return meta.identity();
     }
@@ -181,7 +181,7 @@ public final class DataDirectory implements AutoCloseable {
         return store;
     }
 
-    /** Returns whether a store that keeps its last record was ever written. */
+    /** Returns whether a record was ever written to the {@link RecordStore} called {@code name}. */
     public boolean wasWritten(String name) throws StorageException {
         Path file = directory.resolve(name + "." + RECORD);
         if (!isRegistered(name, RECORD, file)) {

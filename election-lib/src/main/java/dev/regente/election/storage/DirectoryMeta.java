@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.TreeMap;
 
 /**
- * The owner and the stores of a data directory: a small text file that ends with the checksum of its lines, replaced
- * atomically.
+ * The metadata of a data directory: the cluster and node that own it, and the stores that it contains. The metadata is
+ * kept in a small text file that ends with a checksum and is replaced atomically.
  *
  * @param stores the kind of each store that was ever used here, by name
  */
@@ -49,7 +49,7 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         return new DirectoryMeta(cluster, self, identity, updated);
     }
 
-    /** Reads the meta file of this directory; returns null if there is none. */
+    /** Reads the metadata file in {@code directory}; returns null if there is none. */
     static DirectoryMeta read(Path directory) throws StorageException {
         Path file = directory.resolve(FILE);
         if (!Files.exists(file)) {

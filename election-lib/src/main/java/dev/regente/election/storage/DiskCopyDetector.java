@@ -30,8 +30,9 @@ import java.util.stream.Stream;
  * change whenever a machine starts. An attribute that the operating system does not report is left out of the
  * comparison.
  *
- * <p>The marker file is renamed at each start and each graceful shutdown. So there are two such files after an older
- * copy was written over the directory, which changes neither inode nor times.
+ * <p>The marker file is renamed at each start and each graceful shutdown. So if an older copy is written over the
+ * directory, there are two marker files. That reveals such a copy, which changes neither the inode nor the times of the
+ * existing marker.
  */
 final class DiskCopyDetector {
     private static final String PREFIX = "marks-";
@@ -188,7 +189,7 @@ final class DiskCopyDetector {
         }
     }
 
-    /** Reads the lines of the file; returns nothing if it is damaged. */
+    /** Reads the attributes that are recorded in a marker file; returns an empty map if the file is damaged. */
     private static Map<String, String> readMarker(Path file) throws IOException {
         String text;
         try (InputStream in = Files.newInputStream(file)) {

@@ -30,7 +30,7 @@ final class JournalBatch {
      */
     record Header(long sequence, int length, int count, int zeroSectors, int payloadCrc) {
 
-        /** Returns the length of the batch in the file, with padding. */
+        /** Returns the number of bytes that the batch occupies in the file, including header and padding. */
         long span() {
             return roundUp(HEADER + (long) length);
         }

@@ -49,12 +49,12 @@ final class JournalScan {
         return records;
     }
 
-    /** Returns the offset of the next batch. */
+    /** Returns the offset just after the last complete batch, where the next batch will be written. */
     long end() {
         return position;
     }
 
-    /** Returns the offset of the last batch; the end if there is none. */
+    /** Returns the offset of the last complete batch, or {@link #end} if there is none. */
     long lastBatch() {
         return lastBatch;
     }

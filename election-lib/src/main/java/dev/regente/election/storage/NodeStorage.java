@@ -51,7 +51,7 @@ public final class NodeStorage implements AutoCloseable {
         return new NodeStorage(null, identity);
     }
 
-    /** Returns the random number of the data directory; without one, a random number of this process. */
+    /** Returns the random number that identifies the data directory or, if there is no directory, this process. */
     public long identity() {
         return identity;
     }
@@ -71,7 +71,10 @@ public final class NodeStorage implements AutoCloseable {
         return store;
     }
 
-    /** Opens the file that all {@linkplain #openRow rows} share. */
+    /**
+     * Opens a {@link RecordTable}, a single file that holds many stores. Those stores are then opened with
+     * {@link #openRow}.
+     */
     public void openTable(String name) throws StorageException {
         if (directory != null) {
             table = directory.openTable(name);
@@ -79,7 +82,7 @@ public final class NodeStorage implements AutoCloseable {
         }
     }
 
-    /** Opens a store that keeps its last record, in one file with all other rows. Thread-safe. */
+    /** Opens one row of the {@linkplain #openTable table} as a store that keeps its last record. Thread-safe. */
     public Store openRow(String name) throws StorageException {
         return table == null ? inMemory(name) : table.openRow(name);
     }

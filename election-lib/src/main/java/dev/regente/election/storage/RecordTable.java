@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * dropped, and damage is refused.
  *
  * <p>When the file is several times larger than its rows, all rows are written as one snapshot to a new file. A row is
- * never deleted: its votes are binding for as long as the directory exists.
+ * never deleted, because it holds an election's votes, which are binding for as long as the directory exists.
  *
  * <p>Only one thread may write; {@link #openRow} is thread-safe.
  */
@@ -28,7 +28,10 @@ public final class RecordTable implements Store {
     private static final int MAX_NAME_CHARS = 64;
     private static final String ROW = "row";
     private static final String ALL = "all-rows";
-    /** The file is rewritten when it has this many bytes and a multiple of the size of its rows. */
+    /**
+     * The file is compacted when it has at least this many bytes, and is at least {@link #GROWTH_FACTOR} times as large
+     * as its current rows.
+     */
     private static final long MIN_GROWTH = 1024 * 1024;
 
     private static final int GROWTH_FACTOR = 4;
@@ -84,7 +87,7 @@ public final class RecordTable implements Store {
         return ValueCodec.decode((Value.Bytes) entry.get("record"));
     }
 
-    /** Estimates the size of these entries in the file, with their names and their part of a batch. */
+    /** Estimates the size of these entries in the file, including their names and their share of the batch overhead. */
     private static long estimateBytes(Collection<Value.Rec> entries) {
         return entries.stream()
                 .mapToLong(entry -> ((Value.Bytes) entry.get("record")).length() + 64L)

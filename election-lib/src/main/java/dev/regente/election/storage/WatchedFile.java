@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects that an open file was deleted or replaced, by comparing the identity of the file at its path.
  *
- * @param key identifies the file, such as its inode; null if the system has nothing of that kind
+ * @param key the identity of the file, such as its inode; null if the file system does not provide one
  */
 record WatchedFile(Path path, @Nullable Object key) {
-    /** Watches the file that has this name now. */
+    /** Starts to watch the file that is currently at {@code path}. */
     static WatchedFile of(Path path) {
         try {
             return new WatchedFile(path, readFileKey(path));

@@ -19,10 +19,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Accepts incoming connections. A connection is half-open until the remote side has sent a peer's greeting. The number
- * of half-open connections is limited, in total and for each address. At the limit the oldest one is closed: peers
- * greet within milliseconds, so this hits silent or slow clients first. Used on the event loop only, except for {@link
- * #open}.
+ * Accepts incoming connections. A connection is half-open until the remote side has identified itself as a peer in a
+ * greeting message. The number of half-open connections is limited, in total and for each address. At the limit the
+ * oldest one is closed: peers greet within milliseconds, so this hits silent or slow clients first. Used on the event
+ * loop only, except for {@link #open}.
  */
 final class Acceptor {
     /** The limit of half-open connections in total, in addition to one for each peer. */
@@ -33,7 +33,7 @@ final class Acceptor {
 
     /**
      * The number of connections that the system queues until they are accepted. If the queue is full, a peer retries
-     * only after a second; a full queue of this length takes some milliseconds.
+     * only after a second; accepting a full queue of this length takes only some milliseconds.
      */
     private static final int BACKLOG = 512;
 

@@ -39,7 +39,7 @@ final class Greeting {
         membersChanged = true;
     }
 
-    /** Returns whether the sender's members have been changed since it was configured. */
+    /** Returns whether the sender of {@code hello} uses a list of members that was changed at run time. */
     static boolean hasChangedMembers(Hello hello) {
         return hello.facts().containsKey(MEMBERS);
     }

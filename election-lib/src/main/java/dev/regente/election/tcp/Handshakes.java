@@ -93,7 +93,10 @@ final class Handshakes {
         }
     }
 
-    /** Returns the refused node compares this text to recognise that it has a clone, so the text must never change. */
+    /**
+     * Returns the reason with which a clone of node {@code id} is refused. The refused node compares this text to
+     * recognise that it has a clone, so the text must never change.
+     */
     private static String formatCloneRefusal(NodeId id) {
         return "another process is connected with the id and a copy of the data of " + id + ": stop one of them";
     }

@@ -63,10 +63,15 @@ final class Link implements EventLoop.Selected {
     private final boolean dialled;
     private State state;
     private Hello hello;
-    /** The receiver of each channel of the peer; null for one that this node does not have. */
+    /**
+     * The local receiver for each logical channel that the peer has announced; null for a channel that this node does
+     * not have.
+     */
     private List<Mesh.Receiver> receivers = List.of();
 
-    /** The number of the peer's channel for parts of messages; 0 if it has none. */
+    /**
+     * The number of the channel on which the peer sends large messages in {@link Parts}; 0 if it has no such channel.
+     */
     private int peerPartsChannel;
 
     private boolean flushScheduled;
@@ -144,8 +149,8 @@ final class Link implements EventLoop.Selected {
     @Override
     public void onReady(SelectionKey selected) {
         if (state == State.CLOSED) {
-            // An earlier event of the same selector call has closed this link, so using the key would throw an
-            // exception.
+            // An earlier event of the same selector call has closed this link, so using its selection key would throw
+            // an exception.
             return;
         }
         try {
@@ -446,8 +451,8 @@ final class Link implements EventLoop.Selected {
     }
 
     /**
-     * Queues a low-priority message of an attached protocol. Messages that are queued by {@link #send} overtake it.
-     * Returns false if the queue is full.
+     * Queues a low-priority message of a protocol that runs beside the election. Messages that are queued by
+     * {@link #send} overtake it. Returns false if the queue is full.
      */
     boolean sendPaced(int number, byte[] payload) {
         if (!paced.add(number, payload)) {

@@ -33,7 +33,9 @@ public final class LoopbackPorts {
     private static final int HIGHEST = 32_000;
     private static final int MAX_RESERVED = 200;
 
-    /** The locks of the ports that this process found last, oldest first. They end with the process. */
+    /**
+     * The locks of the ports that this process found last, oldest first. The locks are released when the process ends.
+     */
     private static final Deque<FileLock> RESERVED = new ArrayDeque<>();
 
     private static @Nullable FileChannel locks;

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of a node: one with each peer, dialled by the node with the higher id. Both sides first send a
- * greeting. A message is dropped if there is no connection or its queue is full: this class never blocks and never
- * sends a message again. The end of a connection is reported at once.
+ * greeting that identifies them. Each connection then carries several logical channels. A message is dropped if there
+ * is no connection or its queue is full: this class never blocks and never sends a message again. The end of a
+ * connection is reported at once.
  *
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
  */
@@ -254,7 +255,7 @@ public final class Mesh {
         return peer == null || peer.link == null ? 0 : peer.link.hello().identity();
     }
 
-    /** Returns the random number of the process that is connected as this peer; 0 if none is. */
+    /** Returns the random number that identifies the peer's current process, or 0 if the peer is not connected. */
     public long connectedSession(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().session();

@@ -17,12 +17,12 @@ import java.util.TreeMap;
  * @param self this node
  * @param bind where this node listens
  * @param peers the addresses of the other nodes
- * @param identity the random number of the data directory
- * @param session a random number of this process
+ * @param identity the random number that identifies this node's data directory
+ * @param session a random number that identifies this process, so that peers can notice a restart or a clone
  * @param facts the settings that must be equal on all nodes, by name
  * @param profile the role and priority of this node, as a text that is sent to its peers
  * @param channels the names of the channels; a channel has the same name on all nodes that use it
- * @param insecure whether plaintext may leave this machine
+ * @param insecure whether unencrypted traffic to other machines is allowed
  * @param credentials the keys or certificates; empty for plaintext
  * @param times the time limits
  */
@@ -39,7 +39,7 @@ public record MeshConfig(
         boolean insecure,
         Optional<CredentialSource> credentials,
         Times times) {
-    /** The name of a cluster that only warms up this process. Its leaders are not logged. */
+    /** The name of the temporary in-process cluster that warms up the JVM. Its leaders are not logged. */
     public static final String WARM_UP = "rehearsal";
 
     /**
@@ -79,7 +79,7 @@ public record MeshConfig(
         }
     }
 
-    /** Returns the name of this node in the log, where the nodes of a warm-up differ from real ones. */
+    /** Returns the name of this node for log lines. A node of the {@link #WARM_UP} cluster is marked as such. */
     public String logName() {
         return cluster.equals(WARM_UP) ? "the warm-up's " + self : self.toString();
     }

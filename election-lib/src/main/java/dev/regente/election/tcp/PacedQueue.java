@@ -7,9 +7,9 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
- * Delays the messages of attached protocols, so that election messages can overtake them. Messages are released in
- * order as the {@link SendWindow} permits. Large ones are split into {@link Parts} if the peer supports that. Used on
- * the event loop only.
+ * Delays the messages of protocols that share a connection with the election, so that election messages can overtake
+ * them. Messages are released in order as the {@link SendWindow} permits. Large ones are split into {@link Parts} if
+ * the peer supports that. Used on the event loop only.
  */
 final class PacedQueue {
     private static final class Message {
@@ -67,8 +67,8 @@ final class PacedQueue {
     }
 
     /**
-     * Sends a probe. All probes of the connection must be sent here, because their answers are told apart only by their
-     * order.
+     * Sends a probe, which is a control frame that the peer answers on receipt. All probes of the connection must be
+     * sent here, because their answers are told apart only by their order.
      */
     void sendProbe() {
         if (out.add(Frames.CONTROL, Control.encodeKindOnly(Control.PROBE))) {

@@ -25,12 +25,12 @@ final class Peer {
      */
     final List<PeerAddress> addresses;
 
-    /** Whether this peer has been removed from the list. */
+    /** Whether this peer has been removed from the list of peers. */
     boolean isForgotten;
 
     /**
-     * Other processes that have claimed to be this peer, by session. The value is the number of probes that {@link
-     * #link} had answered when each first greeted.
+     * Other processes that have claimed to be this peer. The key is the random session number of such a process. The
+     * value is the number of liveness probes that had been answered on {@link #link} when that process first connected.
      */
     private final Map<Long, Long> duplicates = new HashMap<>();
 
@@ -46,7 +46,7 @@ final class Peer {
     /** The socket address that this node dialled last, or null if it has never dialled this peer. */
     InetSocketAddress target;
 
-    /** For how many ticks there has been no connection, up to a limit. */
+    /** For how many ticks (periodic checks, about one a second) there has been no connection. The count is capped. */
     long missingTicks;
 
     /** Whether the peer has answered at {@link #target}, which is then tried first. */

@@ -21,8 +21,8 @@ final class PeerAddress {
     static final int MOST_RUNNING = 10;
 
     /**
-     * How many letters {@link #varyLetterCase} varies. That gives enough spellings for the 30 s during which the JVM
-     * caches an address.
+     * How many letters of a host name {@link #varyLetterCase} changes to bypass the JVM's DNS cache. That gives enough
+     * spellings for the 30 s during which the JVM caches an address.
      */
     private static final int RESPELLED_LETTERS = 6;
 

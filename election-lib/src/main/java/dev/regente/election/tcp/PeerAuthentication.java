@@ -17,8 +17,8 @@ import java.util.Set;
 import javax.net.ssl.SSLException;
 
 /**
- * Authenticates the other side of one connection before the greeting: by the shared key, by a certificate, or not at
- * all. Used on the event loop only.
+ * Authenticates the other side of one connection before the nodes exchange greetings: by the cluster's shared key, by a
+ * certificate, or not at all. Used on the event loop only.
  */
 final class PeerAuthentication {
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -32,7 +32,7 @@ final class PeerAuthentication {
     /** The handshake with a shared key; null without one. */
     private final KeyHandshake handshake;
 
-    /** The channel with certificates; null without them, and after a failed TLS handshake. */
+    /** The TLS channel; null if no certificates are configured, and after a failed TLS handshake. */
     private TlsChannel tls;
 
     private boolean tlsFinished;

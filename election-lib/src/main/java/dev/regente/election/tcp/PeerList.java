@@ -15,8 +15,8 @@ final class PeerList {
     private static final int MAX_PEERS = 64;
 
     /**
-     * A peer with a higher id normally dials this node. After this many ticks without a connection, this node dials
-     * it.
+     * A peer with a higher id normally dials this node. After this many ticks (about one a second) without a
+     * connection, this node dials it.
      */
     private static final int TICKS_BEFORE_DIAL = 2;
 
@@ -24,7 +24,7 @@ final class PeerList {
     private final Map<NodeId, Peer> byId = new TreeMap<>();
     private boolean isChanging;
     private boolean dialsAll;
-    /** The last list; empty if the peers are those of the configuration. */
+    /** The list that was last passed to {@link #replace}; empty if the configured peers still apply. */
     private Map<NodeId, Address> list = Map.of();
 
     PeerList(Mesh mesh) {
@@ -66,7 +66,7 @@ final class PeerList {
     }
 
     /**
-     * Replaces the list. A peer that is connected stays until it is neither connected nor listed. The first call also
+     * Replaces the list. A peer that is no longer listed is kept for as long as it stays connected. The first call also
      * dials the peers with higher ids, once: they do not know this node yet.
      */
     void replace(Map<NodeId, Address> listed) {

@@ -3,10 +3,10 @@ package dev.regente.election.tcp;
 import java.util.ArrayDeque;
 
 /**
- * Limits how many bytes of attached protocols are in flight on one connection, because a heartbeat has to wait behind
- * them. These bytes may sit in the buffers of sockets, routers and proxies, so only the peer can confirm their
- * arrival. It does so by answering, in order, the probes that follow them. The window is the amount that the link
- * carries in its shortest round trip plus 50 ms.
+ * Limits how many bytes of low-priority messages are in flight on one connection, because a heartbeat has to wait
+ * behind them. These bytes may sit in the buffers of sockets, routers and proxies, so only the peer can confirm their
+ * arrival. To get that confirmation, the sender inserts small probe frames between the messages, and the peer answers
+ * the probes in order. The window is the amount that the link carries in its shortest round trip plus 50 ms.
  *
  * <p>Reads no clock: times are arguments, in nanoseconds.
  */
@@ -23,8 +23,8 @@ final class SendWindow {
     /** The part of a round trip that is assumed to be processing time on the two nodes, and not travel time. */
     private static final long PROCESSING_NANOS = 1_000_000;
     /**
-     * After this time the shortest round trip is measured again, as the route may have changed, and an answer counts as
-     * lost.
+     * After this time an unanswered probe counts as lost. The shortest round trip also expires after this time, because
+     * the route may have changed.
      */
     private static final long EXPIRY_NANOS = 10_000_000_000L;
 

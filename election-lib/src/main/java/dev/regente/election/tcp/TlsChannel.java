@@ -52,7 +52,8 @@ final class TlsChannel implements ByteChannel {
     }
 
     /**
-     * Continues the handshake as far as the socket permits. Do not call it on the loop: it needs much processor time.
+     * Continues the handshake as far as the socket permits. Do not call it on the event loop: it needs much processor
+     * time.
      */
     Progress continueHandshake() throws IOException {
         while (true) {

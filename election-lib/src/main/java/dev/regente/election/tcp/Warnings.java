@@ -13,7 +13,7 @@ import java.util.TreeSet;
  * the event loop only.
  */
 final class Warnings {
-    /** The source of warnings about unknown callers. */
+    /** The key under which warnings about unidentified clients are remembered. */
     static final String UNKNOWN_CALLERS = "strangers";
 
     private static final Log LOG = Log.of(Mesh.class);
@@ -21,7 +21,10 @@ final class Warnings {
 
     private final String self;
 
-    /** The logged warnings by source: an unknown client must not use up the warnings of a peer. */
+    /**
+     * The warnings logged so far, by the peer or client that caused them. Each source has its own limit, so that an
+     * unknown client cannot suppress the warnings about a peer.
+     */
     private final Map<String, Set<String>> logged = new TreeMap<>();
 
     Warnings(String self) {

@@ -54,7 +54,7 @@ public final class ServerTls {
             @Nullable Path key,
             @Nullable Path password,
             @Nullable Path authority) {
-        /** Throws if a file is missing, or a key and a password are given. */
+        /** Throws unless {@code certificate} and exactly one of {@code key} and {@code password} are given. */
         public Source {
             if (certificate == null || (key == null) == (password == null)) {
                 throw new IllegalArgumentException("give either a PEM certificate and its key file,"
@@ -180,7 +180,7 @@ public final class ServerTls {
 
     /**
      * Returns a warning for the log if {@link #validUntil} is less than 14 days away or has passed. It names the
-     * certificate that expires. The text changes once a day, in the last hour, and at the end, so log it whenever it
+     * certificate that expires. The text changes once a day, in the last hour, and on expiry, so log it whenever it
      * differs from the last one.
      */
     public Optional<String> expiryWarning(Instant now) {

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Collects the messages of many elections to one peer and encodes them as bundles. Heartbeats of the same time form a
- * round, and so do their acknowledgements; a round that repeats the last one, except for the time stamp, takes a few
- * bytes. Each connection needs a new writer. Not thread-safe.
+ * Collects the messages of many elections to one peer and encodes them as <em>bundles</em>, each of which is sent as
+ * one frame. Heartbeats that are sent at the same time form a <em>round</em>, and so do their acknowledgements; a round
+ * that repeats the last one, except for the time stamp, takes a few bytes. Each connection needs a new writer. Not
+ * thread-safe.
  *
  * <p>A bundle is a sequence of items, each with its kind (1 byte) before its fields:
  *
@@ -18,8 +19,8 @@ import java.util.Map;
  * OPEN         number name profile          the sender has opened this election, and now identifies it by this number
  * CLOSE        number                       the sender has closed it; the number can be used again
  * MESSAGE      numbered                         numbered: number length message, in the form of {@link ElectionCodec}
- * ROUND        acks version stamp count numbered...   acks: 0 for heartbeats, 1 for acknowledgements; the stamps in it are 0
- * ROUND_AGAIN  acks version stamp           the messages of the round with this version, with another stamp
+ * ROUND        acks version stamp count numbered...   acks: 0 for heartbeats, 1 for acknowledgements; the stamps in it
+ * are 0 ROUND_AGAIN  acks version stamp           the messages of the round with this version, with another stamp
  * </pre>
  */
 public final class BundleWriter {

@@ -83,7 +83,7 @@ public final class ByteReader {
         return readIntUpTo(1) == 1;
     }
 
-    /** Reads a node, or null. */
+    /** Reads a node id; returns null if the encoded number is 0. */
     public NodeId readNode() throws MalformedMessage {
         int number = readIntUpTo(Integer.MAX_VALUE);
         return number == 0 ? null : NodeId.of(number);

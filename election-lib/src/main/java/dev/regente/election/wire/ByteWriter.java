@@ -5,8 +5,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Encodes values as bytes: integers with 7 bits in each byte (zigzag if they may be negative), texts after their
- * length.
+ * Encodes values as bytes. Integers are written as varints (zigzag-encoded if they may be negative), and texts as UTF-8
+ * with a length prefix.
  */
 public final class ByteWriter {
     private final ByteArrayOutputStream bytes = new ByteArrayOutputStream(48);
@@ -32,7 +32,7 @@ public final class ByteWriter {
         return unsigned((value << 1) ^ (value >> 63));
     }
 
-    /** Writes eight bytes, for random numbers. */
+    /** Writes a long as exactly eight bytes. For random numbers this is shorter than a varint. */
     public ByteWriter fixed64(long value) {
         for (int shift = 56; shift >= 0; shift -= 8) {
             u8((int) (value >>> shift));
@@ -51,7 +51,7 @@ public final class ByteWriter {
         return u8(value ? 1 : 0);
     }
 
-    /** Writes a node, or null. */
+    /** Writes the number of a node, or 0 if {@code node} is null. */
     public ByteWriter node(NodeId node) {
         return unsigned(node == null ? 0 : node.number());
     }

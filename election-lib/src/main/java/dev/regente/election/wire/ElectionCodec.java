@@ -47,8 +47,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Encodes the messages of an election as bytes: the identity of the sender's data directory, its count of starts, the
- * kind of message, and then the fields of that kind in order.
+ * Encodes the messages of an election as bytes: the random number that identifies the sender's data directory, the
+ * number of times that the sender has started, the kind of message, and then the fields of that kind in order.
  */
 public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static final int GREETING = 1;

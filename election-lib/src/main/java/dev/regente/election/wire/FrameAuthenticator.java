@@ -9,9 +9,9 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Authenticates the frames of one direction of a connection: each has a tag over its sequence number, its channel and
- * its payload, with a key that only both sides know. So changed, missing, repeated and inserted frames are detected.
- * Encrypts nothing. Not thread-safe.
+ * Authenticates the frames of one direction of a connection: each frame carries an HMAC tag over its sequence number,
+ * its channel and its payload, computed with a key that only the two sides know. So changed, missing, repeated and
+ * inserted frames are detected. Encrypts nothing. Not thread-safe.
  */
 public final class FrameAuthenticator {
     /** The length of a tag in bytes. */
@@ -23,7 +23,10 @@ public final class FrameAuthenticator {
     private final byte[] head = new byte[9];
     private long number;
 
-    /** Creates an authenticator for the first frame, with a key that was derived for this direction only. */
+    /**
+     * Creates an authenticator that starts at sequence number 0. {@code key} must be used for only one direction of one
+     * connection.
+     */
     public FrameAuthenticator(byte[] key) {
         try {
             mac = Mac.getInstance(ALGORITHM);

@@ -14,8 +14,8 @@ import java.util.zip.CRC32C;
 
 /**
  * The format of a frame: {@code length(4) crc32c(4) channel(1) payload}. Both length and checksum cover channel and
- * payload. Channel 0 controls the connection; the others are named in the greeting. With a shared key, each payload
- * ends with the tag of a {@link FrameAuthenticator}.
+ * payload. Channel 0 controls the connection; the other channels are announced in the greeting ({@link Hello}) that
+ * opens the connection. With a shared key, each payload ends with the tag of a {@link FrameAuthenticator}.
  */
 public final class Frames {
     /** The number of bytes before the channel: length and checksum. */
@@ -27,10 +27,10 @@ public final class Frames {
     /** The channel that controls the connection: greetings, refusals, probes. */
     public static final int CONTROL = 0;
 
-    /** The largest frame: channel and payload. */
+    /** The maximum size of a frame's channel and payload, in bytes. */
     public static final int MAX_FRAME = 1024 * 1024;
 
-    /** The largest frame before the greeting was accepted. */
+    /** The lower maximum size that applies until the peer's greeting has been accepted. */
     public static final int MAX_HELLO_FRAME = 8 * 1024;
 
     private Frames() {}

@@ -14,8 +14,9 @@ import java.util.TreeMap;
  * @param cluster the name of the cluster
  * @param from the sender
  * @param to the node that the sender wants to reach
- * @param identity the random number of the sender's data directory
- * @param session a random number of the sender's process
+ * @param identity the random number that identifies the sender's data directory
+ * @param session a random number that identifies the sender's process, so that the receiver can notice a restart or a
+ *     clone
  * @param facts the settings that must be equal on all nodes, by name
  * @param profile the role and priority of the sender, as a text
  * @param channels the names of the sender's channels; the first one has number 1

@@ -34,7 +34,8 @@ public final class Parts {
     }
 
     /**
-     * Adds a part, and returns the message if that was its last. {@link #channel} returns its channel.
+     * Adds a part. If it is the last part of its message, returns the complete message, whose channel {@link #channel}
+     * then returns; otherwise returns empty.
      *
      * @throws MalformedMessage if this is not a part of the present message, or the message becomes larger than a frame
      */

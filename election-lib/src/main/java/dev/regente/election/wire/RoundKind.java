@@ -5,7 +5,10 @@ import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Heartbeat;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 
-/** The kinds of messages that elections repeat while nothing changes, each time with another time stamp. */
+/**
+ * The kinds of messages that a stable election sends periodically, with only the time stamp changing. Such messages of
+ * many elections are sent together, in a group called a <em>round</em>.
+ */
 public enum RoundKind {
     /** Heartbeats, from the leader to a follower. */
     HEARTBEATS,
