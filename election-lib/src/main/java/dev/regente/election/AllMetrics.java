@@ -30,7 +30,7 @@ final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
                 // Most receivers are called on the event loop, and their exceptions must not stop that loop.
                 if (!failed.getAndSet(true)) {
                     SupervisedThread.log(
-                            () -> LOG.error("metrics of the application failed (further failures are not logged)", e));
+                            () -> LOG.error("the application's ElectionMetrics threw an exception (further failures are not logged)", e));
                 }
             }
         }

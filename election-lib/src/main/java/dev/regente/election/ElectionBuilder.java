@@ -479,8 +479,8 @@ public final class ElectionBuilder {
     public ElectionNode buildNode() {
         if (!singleElectionMethods.isEmpty()) {
             throw new IllegalArgumentException(String.join(", ", singleElectionMethods)
-                    + ": not for a node of many elections (buildNode). Set callbacks on node.election(name);"
-                    + " attachments need build()");
+                    + ": cannot be used with buildNode(). Set callbacks on node.election(name);"
+                    + " for attachments and other single-election settings, use build()");
         }
         ElectionConfig config = createConfig();
         callbacks.checkLevel(config.safety());

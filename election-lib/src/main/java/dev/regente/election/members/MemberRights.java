@@ -38,7 +38,7 @@ public record MemberRights(Set<NodeId> named) {
         }
         if (!named.isEmpty() && numbers.stream().noneMatch(named::contains)) {
             return Optional.of("only the certificates of " + new TreeSet<>(named)
-                    + " may change the members (--members-changed-by), and this one names " + numbers);
+                    + " may change the members (--members-changed-by), but this certificate belongs to " + numbers);
         }
         return Optional.empty();
     }

@@ -182,7 +182,7 @@ public final class MemberService {
         }
         Set<NodeId> behind = kernel.awaitedForChange();
         if (!behind.isEmpty()) {
-            return new Wait("a majority must store the present members; missing are " + behind);
+            return new Wait("a majority must store the present members before the next change; waiting for " + behind);
         }
         if (change instanceof Add add) {
             return add(add);
@@ -238,7 +238,7 @@ public final class MemberService {
             return Optional.empty();
         }
         return Optional.of(
-                new Refused(add.id() + " has another disk than the one known under this number, so it gets no"
+                new Refused(add.id() + " has another disk (data directory) than the one recorded for this node number, so it gets no"
                         + " vote: give the new machine a new number, or add it with --force if the earlier disk is "
                         + "gone for good"));
     }
@@ -275,7 +275,7 @@ public final class MemberService {
             return inUse.orElse(new Refused(move.id() + " is not a member: add it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
-        return requestChange(replaceMember(moved), "the others learn the address of " + move.id());
+        return requestChange(replaceMember(moved), "the other nodes are storing the new address of " + move.id());
     }
 
     private Optional<MemberAnswer> refuseAddressInUse(String address) {

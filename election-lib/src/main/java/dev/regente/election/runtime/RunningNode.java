@@ -213,7 +213,7 @@ final class RunningNode implements Mesh.Listener {
                 return answer;
             }
         }
-        return "refused " + self + " cannot answer this";
+        return "refused " + self + " does not support this admin request, or is shutting down";
     }
 
     @Override

@@ -135,7 +135,7 @@ final class Pem {
             return Base64.getMimeDecoder().decode(block.base64());
         } catch (IllegalArgumentException e) {
             // Omit the cause, whose message might quote the key.
-            throw new CredentialException(name + " is damaged: a block is not Base64");
+            throw new CredentialException(name + " is damaged: one of its PEM blocks is not valid Base64");
         }
     }
 

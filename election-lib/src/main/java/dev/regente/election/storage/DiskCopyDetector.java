@@ -88,7 +88,7 @@ final class DiskCopyDetector {
                             + "sure that they run",
                     directory,
                     files.size() > 1
-                            ? "another one was written over it"
+                            ? "another data directory was copied over it"
                             : changed.isEmpty()
                                     ? "its file " + file.getFileName() + " is damaged"
                                     : "changed: " + String.join(", ", changed));

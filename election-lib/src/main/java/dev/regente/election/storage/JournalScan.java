@@ -152,6 +152,6 @@ final class JournalScan {
     private StorageException createDamagedException(long offset, String what) {
         return new StorageException(file + " is damaged at offset " + offset + ": " + what
                 + ". Nothing was changed. Move the node's data directory away and replace the node,"
-                + " or restore the file's bytes if they are known");
+                + " or repair the file if you have an exact copy of its latest content");
     }
 }

@@ -108,7 +108,7 @@ public final class RecordTable implements Store {
                     "a row's name has 1 to " + MAX_NAME_CHARS + " characters, not " + name.length());
         }
         if (rows.size() >= MAX_ROWS && !rows.containsKey(name)) {
-            throw new StorageException("a table of records has at most " + MAX_ROWS
+            throw new StorageException("the shared record file of the elections has at most " + MAX_ROWS
                     + " rows, and rows are never deleted: there is no room for '" + name + "'");
         }
         return new Row(name);

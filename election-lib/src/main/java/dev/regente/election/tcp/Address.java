@@ -25,7 +25,7 @@ public record Address(String host, int port) {
             throw new IllegalArgumentException("a host name has 1 to 255 characters, not " + host.length());
         }
         if (port < 0 || port > 65535) {
-            throw new IllegalArgumentException("a port is 0 to 65535, not " + port);
+            throw new IllegalArgumentException("a port must be 0 to 65535, not " + port);
         }
     }
 

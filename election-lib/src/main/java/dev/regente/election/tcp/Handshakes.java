@@ -89,7 +89,7 @@ final class Handshakes {
         if (peer.recordDuplicateAndCheckAlive(duplicate)) {
             refuse(link, peer.id, formatCloneRefusal(peer.id));
         } else {
-            mesh.closeLink(link, "another process of it may still be connected");
+            mesh.closeLink(link, "another process with the same node id may still be connected");
         }
     }
 
@@ -121,7 +121,7 @@ final class Handshakes {
     private String checkDataDirectory(Hello hello, boolean mayBeUnknown) {
         Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
         if (peer == null) {
-            return "there are too many nodes";
+            return "there are too many nodes: the limit of peers is reached";
         }
         if (peer.link != null
                 && peer.link.hello().identity() != hello.identity()

@@ -125,7 +125,7 @@ final class Keyring {
     private void switchCredentials(Credentials fresh) {
         checking = false;
         current = fresh;
-        LOG.info("{} has read its keys again: {}", mesh.config.self(), fresh);
+        LOG.info("{} has reloaded its keys or certificates: {}", mesh.config.self(), fresh);
         for (Link link : List.copyOf(mesh.links())) {
             if (!link.authentication().isValidWith(fresh)) {
                 mesh.closeLink(link, "its key or certificate is no longer valid here");

@@ -55,7 +55,7 @@ public final class FrameAuthenticator {
         }
         byte[] tag = computeNextTag(channel, signed, length);
         if (!MessageDigest.isEqual(tag, Arrays.copyOfRange(signed, length, signed.length))) {
-            throw new MalformedMessage("a frame that was not made with the key of this connection");
+            throw new MalformedMessage("a frame whose authentication tag does not match the key of this connection");
         }
         return Arrays.copyOf(signed, length);
     }

@@ -47,7 +47,7 @@ public final class Parts {
             joined = new ByteArrayOutputStream();
             channel = part[0] & 0xFF;
         } else if (channel != (part[0] & 0xFF)) {
-            throw new MalformedMessage("parts of two messages at a time");
+            throw new MalformedMessage("a part of a new message before the previous message was complete");
         }
         if (joined.size() + part.length - HEADER >= Frames.MAX_FRAME) {
             throw new MalformedMessage("parts of a message of " + Frames.MAX_FRAME + " bytes or more");

@@ -65,7 +65,7 @@ class MemberCodecTest {
     @ParameterizedTest
     @CsvSource({
         "'', does not know",
-        "promote 4, does not know the request promote",
+        "promote 4, does not support the membership request promote",
         "remove, is not a node number",
         "remove 99999999999, is not a node number",
         "add 4, has no address",

@@ -68,6 +68,6 @@ class CountersTest {
     @Test
     void invalidLabelNameIsRejected() {
         assertThatThrownBy(() -> counters.toPrometheus(Map.of("a b", "c")))
-                .hasMessage("'a b' is not the name of a label: letters, digits and _");
+                .hasMessage("'a b' is not the name of a label: use only letters, digits and _, and no leading digit");
     }
 }
