@@ -64,7 +64,7 @@ class MemberCodecTest {
 
     @ParameterizedTest
     @CsvSource({
-        "'', does not know",
+        "'', does not support the membership request",
         "promote 4, does not support the membership request promote",
         "remove, is not a node number",
         "remove 99999999999, is not a node number",
