@@ -97,7 +97,8 @@ record DiskReplacement(Election election, BooleanSupplier hasExistingVotes, Prin
             }
             return fail(
                     "not all other voters answered within " + TIMEOUT_MILLIS / 1_000
-                            + " s. Start the missing voters, or see --force in --help. State of this node: " + lastReason,
+                            + " s. Start the missing voters, or see --force in --help. State of this node: "
+                            + lastReason,
                     ExitCode.SOFTWARE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -44,7 +44,11 @@ public final class MembersCommand implements Callable<Integer> {
 
     private String action;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NODE", description = "For add and move, the node's number and address, such as 4=HOST:PORT. For remove, only"
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "For add and move, the node's number and address, such as 4=HOST:PORT. For remove, only"
                     + " its number, such as 4.")
     private String node;
 
@@ -58,7 +62,9 @@ public final class MembersCommand implements Callable<Integer> {
     @Option(names = "--cluster", description = "The name of the cluster, if the nodes were started with --cluster.")
     private String cluster;
 
-    @Option(names = "--id", description = "If you authenticate with a certificate: the node number for which it was issued.")
+    @Option(
+            names = "--id",
+            description = "If you authenticate with a certificate: the node number for which it was issued.")
     private Integer id;
 
     @Option(

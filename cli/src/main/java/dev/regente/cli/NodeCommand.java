@@ -76,7 +76,10 @@ public final class NodeCommand implements Callable<Integer> {
     @Mixin
     NodeOptions node;
 
-    @Option(names = "--safety", defaultValue = "leased", description = "The safety level: ${COMPLETION-CANDIDATES} (default: leased).")
+    @Option(
+            names = "--safety",
+            defaultValue = "leased",
+            description = "The safety level: ${COMPLETION-CANDIDATES} (default: leased).")
     Safety safety;
 
     @Option(
@@ -88,7 +91,10 @@ public final class NodeCommand implements Callable<Integer> {
                     + " sticky.")
     Preemption preemption;
 
-    @Option(names = "--events", defaultValue = "text", description = "The output format of events: json or text (default: text).")
+    @Option(
+            names = "--events",
+            defaultValue = "text",
+            description = "The output format of events: json or text (default: text).")
     EventFormat events;
 
     @Option(

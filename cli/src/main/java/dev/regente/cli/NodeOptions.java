@@ -69,11 +69,16 @@ final class NodeOptions {
                     + " vote). Default: the role given in --peers, otherwise voter.")
     private Role role;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The directory in which this node stores its votes, so that they survive a restart.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The directory in which this node stores its votes, so that they survive a restart.")
     Path data;
 
-    @Option(names = "--volatile", description = "Keep votes in memory only. After restarts, the same fencing token may then be issued"
-                    + " twice.")
+    @Option(
+            names = "--volatile",
+            description =
+                    "Keep votes in memory only. After restarts, the same fencing token may then be issued" + " twice.")
     private boolean volatileData;
 
     @Option(
@@ -134,7 +139,8 @@ final class NodeOptions {
         for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
             if (isGiven(option)) {
                 throw new IllegalArgumentException(
-                        option + " is for fixed nodes listed in --peers: leave it out when you use " + store.findStoreOption());
+                        option + " is for fixed nodes listed in --peers: leave it out when you use "
+                                + store.findStoreOption());
             }
         }
         builder.register(store.open());

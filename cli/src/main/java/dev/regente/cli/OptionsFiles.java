@@ -95,8 +95,8 @@ final class OptionsFiles {
             } else if (plain.group().contains("#")) {
                 // Reject the value, because earlier releases truncated it at the #. Silently using the whole value
                 // could make an upgraded node use a different, empty data directory.
-                throw new IllegalArgumentException(
-                        place + ": a value contains #; put the value in quotes, or put a space before the # of a comment");
+                throw new IllegalArgumentException(place
+                        + ": a value contains #; put the value in quotes, or put a space before the # of a comment");
             } else {
                 found.add(plain.group());
                 next = plain.end();

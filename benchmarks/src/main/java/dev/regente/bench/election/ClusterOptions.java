@@ -15,7 +15,11 @@ final class ClusterOptions {
             description = "Number of voting nodes; give several comma-separated values to compare them (default: 3).")
     List<Integer> sizes;
 
-    @Option(names = "--algorithm", split = ",", defaultValue = "bully", description = "Election algorithms to measure: bully, ring or bully,ring (default: bully).")
+    @Option(
+            names = "--algorithm",
+            split = ",",
+            defaultValue = "bully",
+            description = "Election algorithms to measure: bully, ring or bully,ring (default: bully).")
     List<String> algorithms;
 
     @Option(

@@ -48,16 +48,24 @@ public final class DatabaseBench extends Measurement {
             names = "--instances",
             split = ",",
             defaultValue = "3",
-            description = "Number of instances, 1 to 64; give several comma-separated values for one run each (default: 3).")
+            description =
+                    "Number of instances, 1 to 64; give several comma-separated values for one run each (default: 3).")
     private List<Integer> sizes;
 
     @Option(names = "--minutes", defaultValue = "10", description = "Length of each run in minutes (default: 10).")
     private double minutes;
 
-    @Option(names = "--safety", split = ",", defaultValue = "leased", description = "Safety levels to measure: tokens, leased or tokens,leased (default: leased).")
+    @Option(
+            names = "--safety",
+            split = ",",
+            defaultValue = "leased",
+            description = "Safety levels to measure: tokens, leased or tokens,leased (default: leased).")
     private List<String> levels;
 
-    @Option(names = "--lease", defaultValue = "1000", description = "The lease duration in milliseconds (default: 1000).")
+    @Option(
+            names = "--lease",
+            defaultValue = "1000",
+            description = "The lease duration in milliseconds (default: 1000).")
     private long lease;
 
     @Option(names = "--seed", defaultValue = "1", description = "Random seed for choosing the faults (default: 1).")

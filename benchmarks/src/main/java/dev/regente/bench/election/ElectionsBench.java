@@ -30,10 +30,14 @@ public final class ElectionsBench extends Measurement {
             names = "--count",
             split = ",",
             defaultValue = "1,100,1000",
-            description = "Number of elections on each node; give several comma-separated values to compare them (default: 1,100,1000).")
+            description =
+                    "Number of elections on each node; give several comma-separated values to compare them (default: 1,100,1000).")
     private List<Integer> counts;
 
-    @Option(names = "--trials", defaultValue = "10", description = "How many times a node is killed for each value of --count (default: 10).")
+    @Option(
+            names = "--trials",
+            defaultValue = "10",
+            description = "How many times a node is killed for each value of --count (default: 10).")
     private int trials;
 
     @Option(

@@ -25,7 +25,10 @@ public final class FailoverBench extends Measurement {
     @Mixin
     private ClusterOptions options;
 
-    @Option(names = "--trials", defaultValue = "20", description = "Number of trials for each row of the table (default: 20).")
+    @Option(
+            names = "--trials",
+            defaultValue = "20",
+            description = "Number of trials for each row of the table (default: 20).")
     private int trials;
 
     @Option(
@@ -44,7 +47,9 @@ public final class FailoverBench extends Measurement {
                     + " messages and make the same disk writes, and do nothing else.")
     private boolean floor;
 
-    @Option(names = "--embedded", description = "Also measure a sample application that embeds Regente and runs with default JVM options.")
+    @Option(
+            names = "--embedded",
+            description = "Also measure a sample application that embeds Regente and runs with default JVM options.")
     private boolean embedded;
 
     @Option(
@@ -76,7 +81,10 @@ public final class FailoverBench extends Measurement {
                             + " Needs kubectl, and the right to read /metrics.")
     private boolean withKubernetes;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random waits between trials (default: 1).")
+    @Option(
+            names = "--seed",
+            defaultValue = "1",
+            description = "Seed for the random waits between trials (default: 1).")
     private long seed;
 
     @Override

@@ -34,7 +34,8 @@ public final class IdleBench extends Measurement {
             names = "--warm",
             defaultValue = "60s",
             converter = DurationConverter.class,
-            description = "Warm-up time before measuring (default: 60s). A shorter time distorts the results, because the JIT compiler has not finished.")
+            description =
+                    "Warm-up time before measuring (default: 60s). A shorter time distorts the results, because the JIT compiler has not finished.")
     private Duration warm;
 
     @Option(

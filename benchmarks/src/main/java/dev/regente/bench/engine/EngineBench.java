@@ -43,7 +43,10 @@ public final class EngineBench implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
-    @Option(names = "--seconds", defaultValue = "2", description = "Duration of each measurement in seconds (default: 2).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "2",
+            description = "Duration of each measurement in seconds (default: 2).")
     private double seconds;
 
     @Option(names = "--json", paramLabel = "FILE", description = "Also write the results to this JSON file.")

@@ -58,8 +58,9 @@ public final class ChaosBench extends Measurement {
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Write the clients' history to this file, for a linearizability checker such as Knossos or Porcupine. Requires a single"
-                    + " value of --nodes.")
+            description =
+                    "Write the clients' history to this file, for a linearizability checker such as Knossos or Porcupine. Requires a single"
+                            + " value of --nodes.")
     private Path historyFile;
 
     @Override

@@ -248,7 +248,8 @@ final class ChaosCluster implements AutoCloseable {
             try {
                 database.undoFaults();
             } catch (SQLException e) {
-                throw new IOException("cannot undo the faults that were injected into the database: " + e.getMessage(), e);
+                throw new IOException(
+                        "cannot undo the faults that were injected into the database: " + e.getMessage(), e);
             }
         }
     }

@@ -39,7 +39,10 @@ public final class CrowdBench extends Measurement {
             description = "How long to measure with each kind of client, in seconds (default: 20).")
     private int seconds;
 
-    @Option(names = "--heap", defaultValue = "256m", description = "The maximum heap size of each server (default: 256m).")
+    @Option(
+            names = "--heap",
+            defaultValue = "256m",
+            description = "The maximum heap size of each server (default: 256m).")
     private String heap;
 
     @Override

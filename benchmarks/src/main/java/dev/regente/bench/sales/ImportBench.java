@@ -32,10 +32,16 @@ public final class ImportBench extends Measurement {
     private static final List<String> STORES = List.of("max-atacado-sul", "atakadao-norte", "martins-1", "martins-2");
     private static final List<String> PAYMENTS = List.of("Pix", "Dinheiro", "Cartão de crédito", "Cartão de débito");
 
-    @Option(names = "--lines", defaultValue = "100000", description = "Number of sales in the generated CSV file (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--lines",
+            defaultValue = "100000",
+            description = "Number of sales in the generated CSV file (default: ${DEFAULT-VALUE}).")
     private int lines;
 
-    @Option(names = "--rounds", defaultValue = "3", description = "Number of runs of each measured program (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--rounds",
+            defaultValue = "3",
+            description = "Number of runs of each measured program (default: ${DEFAULT-VALUE}).")
     private int rounds;
 
     @Option(

@@ -28,7 +28,8 @@ public final class SalesBench extends Measurement {
             names = "--clients",
             split = ",",
             defaultValue = "1,16,64",
-            description = "Number of concurrent clients; give several comma-separated values to compare them (default: 1,16,64).")
+            description =
+                    "Number of concurrent clients; give several comma-separated values to compare them (default: 1,16,64).")
     private List<Integer> clients;
 
     @Option(
@@ -49,7 +50,10 @@ public final class SalesBench extends Measurement {
             description = "Warm-up before each measurement in a round, in seconds (default: 1).")
     private double warm;
 
-    @Option(names = "--warm-up", defaultValue = "60", description = "Seconds of load before anything is measured (default: 60).")
+    @Option(
+            names = "--warm-up",
+            defaultValue = "60",
+            description = "Seconds of load before anything is measured (default: 60).")
     private double warmUp;
 
     @Option(
@@ -58,19 +62,30 @@ public final class SalesBench extends Measurement {
             description = "How long to measure imports, in seconds (default: 30).")
     private double importSeconds;
 
-    @Option(names = "--batch", defaultValue = "500", description = "Number of sales in each imported batch, 1 to 1000 (default: 500).")
+    @Option(
+            names = "--batch",
+            defaultValue = "500",
+            description = "Number of sales in each imported batch, 1 to 1000 (default: 500).")
     private int batch;
 
-    @Option(names = "--importers", defaultValue = "4", description = "Number of clients that import concurrently (default: 4).")
+    @Option(
+            names = "--importers",
+            defaultValue = "4",
+            description = "Number of clients that import concurrently (default: 4).")
     private int importers;
 
-    @Option(names = "--heap", defaultValue = "256m", description = "The maximum heap size of each server (default: 256m).")
+    @Option(
+            names = "--heap",
+            defaultValue = "256m",
+            description = "The maximum heap size of each server (default: 256m).")
     private String heap;
 
     @Option(names = "--jvm", description = "An additional option for the JVM of each server; may be repeated.")
     private List<String> jvm = List.of();
 
-    @Option(names = "--no-replica", description = "Skip the last measurement, which runs the replicated log alone, without HTTP or a database.")
+    @Option(
+            names = "--no-replica",
+            description = "Skip the last measurement, which runs the replicated log alone, without HTTP or a database.")
     private boolean noReplica;
 
     @Option(names = "--no-etcd", description = "Skip the comparison with etcd, even if etcd is installed.")

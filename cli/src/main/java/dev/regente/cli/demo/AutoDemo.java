@@ -47,8 +47,8 @@ final class AutoDemo {
         if (!watch.isInSyncWith(principal)) {
             throw new IOException(
                     nodes.areAllRunning()
-                            ? "the cluster did not agree on node " + principal + " as its coordinator within " + TIMEOUT.toSeconds()
-                                    + " s: " + watch.views()
+                            ? "the cluster did not agree on node " + principal + " as its coordinator within "
+                                    + TIMEOUT.toSeconds() + " s: " + watch.views()
                             : "a node exited while the cluster was starting");
         }
         progress.accept(

@@ -56,7 +56,9 @@ final class MemberCodec {
                         force);
             case "remove" -> new Remove(parseNode(target), force);
             case "move" -> new Move(parseNode(target), parseAddress(target));
-            default -> throw new IllegalArgumentException("this node's version of Regente does not support the membership request " + words[0]);
+            default ->
+                throw new IllegalArgumentException(
+                        "this node's version of Regente does not support the membership request " + words[0]);
         };
     }
 
@@ -93,7 +95,9 @@ final class MemberCodec {
             case "ask" -> new Redirect(parseNode(rest.split(" ", 2)[0]), rest.substring(rest.indexOf(' ') + 1));
             case "outside" -> parseOutside(rest);
             case "members" -> parseListing(rest);
-            default -> throw new IllegalArgumentException("a node sent an answer that this version of Regente does not understand: " + kindAndRest[0]);
+            default ->
+                throw new IllegalArgumentException(
+                        "a node sent an answer that this version of Regente does not understand: " + kindAndRest[0]);
         };
     }
 

@@ -237,10 +237,10 @@ public final class MemberService {
         if (add.force() || !hasUnknownDisk(add.id())) {
             return Optional.empty();
         }
-        return Optional.of(
-                new Refused(add.id() + " has another disk (data directory) than the one recorded for this node number, so it gets no"
-                        + " vote: give the new machine a new number, or add it with --force if the earlier disk is "
-                        + "gone for good"));
+        return Optional.of(new Refused(add.id()
+                + " has another disk (data directory) than the one recorded for this node number, so it gets no"
+                + " vote: give the new machine a new number, or add it with --force if the earlier disk is "
+                + "gone for good"));
     }
 
     private MemberAnswer remove(Remove remove) {

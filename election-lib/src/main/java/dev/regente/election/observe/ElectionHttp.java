@@ -159,7 +159,10 @@ public final class ElectionHttp implements AutoCloseable {
             case "/live" -> answerLive(all, one);
             case "/ready" -> answerReady(all);
             case "/leader" -> new Answer(200, JSON, formatJson(all, one, Status::formatLeaderJson));
-            case "/token" -> one ? answerToken(all.get(0)) : new Answer(400, TEXT, "this node has many elections: add ?election=NAME\n");
+            case "/token" ->
+                one
+                        ? answerToken(all.get(0))
+                        : new Answer(400, TEXT, "this node has many elections: add ?election=NAME\n");
             case "/explain" -> new Answer(200, JSON, formatJson(all, one, Status::formatExplainJson));
             case "/metrics" -> new Answer(200, PROMETHEUS, formatMetrics(all));
             default -> new Answer(404, TEXT, "/live /ready /leader /token /explain /metrics\n");

@@ -14,7 +14,8 @@ final class PrometheusText {
         StringBuilder all = new StringBuilder();
         new TreeMap<>(labels).forEach((name, value) -> {
             if (!name.matches("[a-zA-Z_][a-zA-Z0-9_]*")) {
-                throw new IllegalArgumentException("'" + name + "' is not the name of a label: use only letters, digits and _, and no leading digit");
+                throw new IllegalArgumentException("'" + name
+                        + "' is not the name of a label: use only letters, digits and _, and no leading digit");
             }
             all.append(formatLabel(name, value));
         });

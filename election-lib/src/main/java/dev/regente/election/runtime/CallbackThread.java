@@ -214,7 +214,10 @@ public final class CallbackThread {
             logFailure();
         }
         if (Thread.interrupted()) {
-            LOG.warn("{}: {} left its thread interrupted; the interrupt is ignored. A callback should not interrupt the callback thread", self, running);
+            LOG.warn(
+                    "{}: {} left its thread interrupted; the interrupt is ignored. A callback should not interrupt the callback thread",
+                    self,
+                    running);
         }
         Callback callback = pollOldest();
         if (callback != null) {

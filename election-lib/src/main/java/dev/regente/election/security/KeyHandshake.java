@@ -131,7 +131,8 @@ public final class KeyHandshake {
         }
         in.expectEnd();
         if (from == null || to == null || !offered.stream().allMatch(SharedKeys::isId)) {
-            throw new MalformedMessage("a handshake message with a missing sender, a missing receiver or an invalid key name");
+            throw new MalformedMessage(
+                    "a handshake message with a missing sender, a missing receiver or an invalid key name");
         }
         peer = from;
         if (!theirCluster.equals(cluster)) {

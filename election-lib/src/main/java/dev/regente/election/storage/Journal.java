@@ -135,8 +135,9 @@ public final class Journal extends StoreFile {
 
     private void writeSnapshot(byte[] record) throws IOException, StorageException {
         if (watched.key() != null && watched.isGone()) {
-            throw new StorageException(file + " was deleted or replaced while this node ran, so the node cannot write to it."
-                    + " Stop the node, then restore the data directory or run 'regente node replace'");
+            throw new StorageException(
+                    file + " was deleted or replaced while this node ran, so the node cannot write to it."
+                            + " Stop the node, then restore the data directory or run 'regente node replace'");
         }
         Path next = file.resolveSibling(file.getFileName() + ".next");
         ByteBuffer batch = JournalBatch.encode(1, List.of(record));

@@ -83,7 +83,8 @@ public final class BundleReader {
         String name = in.readText(MAX_TEXT_BYTES);
         String profile = in.readText(MAX_TEXT_BYTES);
         if (name.isEmpty() || openElections.get(number)) {
-            throw new MalformedMessage("an announcement of an election that has no name, or whose number is already in use");
+            throw new MalformedMessage(
+                    "an announcement of an election that has no name, or whose number is already in use");
         }
         openElections.set(number);
         return () -> listener.onElectionOpened(number, name, profile);

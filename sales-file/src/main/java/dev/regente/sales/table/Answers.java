@@ -124,7 +124,10 @@ public final class Answers {
             }
             case "store-name" -> {
                 int equals = argument.lastIndexOf('=');
-                require(equals > 0, text, "NAME=ID, where NAME is a store name in the file and ID is the id of a known store");
+                require(
+                        equals > 0,
+                        text,
+                        "NAME=ID, where NAME is a store name in the file and ID is the id of a known store");
                 StoreName store =
                         new StoreName(comparisonKey(argument.substring(0, equals)), argument.substring(equals + 1));
                 all.put("store " + store.name(), new Answer(text, store));

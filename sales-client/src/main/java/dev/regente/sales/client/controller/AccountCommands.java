@@ -108,7 +108,8 @@ public final class AccountCommands {
     @Command(
             name = "password",
             header = "Change your password.",
-            description = "Change your password. The old and the new password are read from a prompt or standard input, one line each.")
+            description =
+                    "Change your password. The old and the new password are read from a prompt or standard input, one line each.")
     public static final class Password extends SalesAction.Change {
         @Mixin
         private PasswordOption password;

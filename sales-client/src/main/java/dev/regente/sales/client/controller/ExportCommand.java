@@ -44,7 +44,8 @@ public final class ExportCommand extends SalesAction {
     @Option(
             names = "--for",
             paramLabel = "programs|spreadsheet",
-            description = "The CSV format: 'spreadsheet' uses semicolons and decimal commas, 'programs' uses commas and decimal points (default: programs).")
+            description =
+                    "The CSV format: 'spreadsheet' uses semicolons and decimal commas, 'programs' uses commas and decimal points (default: programs).")
     private Audience reader = Audience.PROGRAMS;
 
     @Parameters(paramLabel = "FILE", description = "The file to write.")

@@ -66,7 +66,8 @@ public final class SalesOptions {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = Converters.DurationConverter.class,
-            description = "How long to retry a request while no server can handle it, as during a failover (default: 30s).")
+            description =
+                    "How long to retry a request while no server can handle it, as during a failover (default: 30s).")
     private Duration deadline;
 
     @Option(

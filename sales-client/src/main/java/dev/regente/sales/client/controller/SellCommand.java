@@ -18,7 +18,11 @@ public final class SellCommand extends SalesAction.Change {
     @Option(names = "--store", required = true, paramLabel = "ID", description = "The store, as listed by 'stores'.")
     private String store;
 
-    @Option(names = "--amount", required = true, paramLabel = "VALUE", description = "The amount of the sale, such as 199,90 or 199.90.")
+    @Option(
+            names = "--amount",
+            required = true,
+            paramLabel = "VALUE",
+            description = "The amount of the sale, such as 199,90 or 199.90.")
     private String amount;
 
     @Option(

@@ -28,7 +28,10 @@ public final class VoidCommands {
             @Parameters(paramLabel = "ID", description = "The id of the sale.")
             private String id;
 
-            @Option(names = "--import", paramLabel = "ID", description = "Void all sales of the import with this id, as listed by 'imports'.")
+            @Option(
+                    names = "--import",
+                    paramLabel = "ID",
+                    description = "Void all sales of the import with this id, as listed by 'imports'.")
             private String importId;
         }
 
@@ -80,7 +83,11 @@ public final class VoidCommands {
     /** Restores a voided import. */
     @Command(name = "restore", description = "Restore a voided import (managers only).")
     public static final class Restore extends SalesAction.Change {
-        @Option(names = "--import", required = true, paramLabel = "ID", description = "The id of the import, as listed by 'imports'.")
+        @Option(
+                names = "--import",
+                required = true,
+                paramLabel = "ID",
+                description = "The id of the import, as listed by 'imports'.")
         private String importId;
 
         @Option(

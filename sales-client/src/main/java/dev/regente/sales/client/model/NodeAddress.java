@@ -39,7 +39,8 @@ public record NodeAddress(String scheme, String host, int port) {
                 && uri.getRawQuery() == null
                 && uri.getRawFragment() == null;
         if (!bare) {
-            throw new IllegalArgumentException("'" + trimmed + "' must end after the port, as in http://127.0.0.1:8101");
+            throw new IllegalArgumentException(
+                    "'" + trimmed + "' must end after the port, as in http://127.0.0.1:8101");
         }
         return of(uri);
     }

@@ -141,7 +141,8 @@ public final class SessionFile {
         AclFileAttributeView acl = Files.getFileAttributeView(fresh, AclFileAttributeView.class);
         if (acl == null) {
             Files.delete(fresh);
-            throw new IOException("the file system cannot keep the session file private: choose another location with --session-file");
+            throw new IOException(
+                    "the file system cannot keep the session file private: choose another location with --session-file");
         }
         acl.setAcl(List.of(AclEntry.newBuilder()
                 .setType(AclEntryType.ALLOW)

@@ -361,7 +361,10 @@ public final class SaleParser {
         String name = found.isPresent() ? written : SafeText.of(written);
         if (isDamaged(written)) {
             throw new InvalidLine(
-                    "damaged-seller", "a spreadsheet turned the seller's CPF into the rounded number " + name + ": format the column as text", name);
+                    "damaged-seller",
+                    "a spreadsheet turned the seller's CPF into the rounded number " + name
+                            + ": format the column as text",
+                    name);
         }
         String cpf = found.orElseThrow(() -> new InvalidLine("unknown-seller", "there is no seller " + name, name));
         if (cpf.isEmpty()) {

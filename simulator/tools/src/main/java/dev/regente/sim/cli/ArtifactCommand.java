@@ -27,7 +27,10 @@ final class ArtifactCommand extends SimSubcommand {
     @Option(names = "--out", paramLabel = "DIR", description = "Write the package to this new folder.")
     private Path out;
 
-    @Option(names = "--compare", paramLabel = "DIR", description = "Compare the sweep's results with those of the package in this folder.")
+    @Option(
+            names = "--compare",
+            paramLabel = "DIR",
+            description = "Compare the sweep's results with those of the package in this folder.")
     private Path published;
 
     @Override

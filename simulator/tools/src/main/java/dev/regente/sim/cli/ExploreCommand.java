@@ -75,7 +75,10 @@ final class ExploreCommand extends SimSubcommand {
                     "Search strategy: bfs visits every state; pct, pos and swarm follow random paths; portfolio alternates between these three (default: ${DEFAULT-VALUE}).")
     private String strategy;
 
-    @Option(names = "--seed", defaultValue = "1", description = "Seed for the random strategies (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--seed",
+            defaultValue = "1",
+            description = "Seed for the random strategies (default: ${DEFAULT-VALUE}).")
     private long seed;
 
     @Option(names = "--threads", description = "Number of threads (default: one for each core).")
@@ -84,10 +87,15 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--depth", description = "Maximum number of actions in a run.")
     private int depth = Integer.MAX_VALUE;
 
-    @Option(names = "--states", description = "Stop after this many distinct states or, with a random strategy, this many actions.")
+    @Option(
+            names = "--states",
+            description = "Stop after this many distinct states or, with a random strategy, this many actions.")
     private Long states;
 
-    @Option(names = "--memory", paramLabel = "MIB", description = "Maximum memory for storing states (default: 4/5 of the heap).")
+    @Option(
+            names = "--memory",
+            paramLabel = "MIB",
+            description = "Maximum memory for storing states (default: 4/5 of the heap).")
     private Integer memory;
 
     @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (default: ${DEFAULT-VALUE}).")

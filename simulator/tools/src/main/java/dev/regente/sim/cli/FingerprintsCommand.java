@@ -30,8 +30,9 @@ final class FingerprintsCommand extends SimSubcommand {
 
     @Option(
             names = "--ingredients",
-            description = "The fields of each event to hash, as a string of letters for each fingerprint: t=time, n=node, k=kind, m=message, d=effects, s=state"
-                    + " (default: ${DEFAULT-VALUE}).",
+            description =
+                    "The fields of each event to hash, as a string of letters for each fingerprint: t=time, n=node, k=kind, m=message, d=effects, s=state"
+                            + " (default: ${DEFAULT-VALUE}).",
             split = ",",
             defaultValue = Fingerprint.INGREDIENTS + ",nkm")
     private List<String> hashedFields;

@@ -33,7 +33,8 @@ final class RoundOptions {
     @Option(
             names = "--lang",
             paramLabel = "en|pt",
-            description = "The language of --steps, --svg and the answer to an exercise (default: the system language).")
+            description =
+                    "The language of --steps, --svg and the answer to an exercise (default: the system language).")
     private String language;
 
     /** Returns whether {@code --steps} or {@code --svg} was given. */

@@ -51,7 +51,10 @@ final class RunScenarioCommand extends SimSubcommand {
     @Mixin
     private RoundOptions byRound = new RoundOptions();
 
-    @Option(names = "--failures", paramLabel = "DIR", description = "Where failing runs are kept (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--failures",
+            paramLabel = "DIR",
+            description = "Where failing runs are kept (default: ${DEFAULT-VALUE}).")
     private Path failures = Path.of("regente-failures");
 
     @Option(

@@ -190,7 +190,8 @@ final class ValidateCommand extends SimSubcommand {
             }
         }
         if (!extraSteps.isEmpty()) {
-            out.println("steps that are not in the model's Next action, but that the mapping declares: " + PlainText.lines(extraSteps));
+            out.println("steps that are not in the model's Next action, but that the mapping declares: "
+                    + PlainText.lines(extraSteps));
         }
         return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? INVALID_INPUT : HELD;
     }

@@ -12,7 +12,10 @@ public enum Bound {
      */
     LOSSES(0, "N|any", "Maximum number of lost messages (default: 0). Does not apply to the network model 'set'."),
     /** Number of messages that are delivered again. */
-    DUPLICATES(0, "N|any", "Maximum number of duplicated messages (default: 0). Does not apply to the network model 'set'."),
+    DUPLICATES(
+            0,
+            "N|any",
+            "Maximum number of duplicated messages (default: 0). Does not apply to the network model 'set'."),
     /** Number of crashes. */
     CRASHES(0, "N", "Maximum number of crashes (default: 1 for Regente's own election, otherwise 0)."),
     /** The number of restarts. By default, there is one for each crash and each lost or restored disk. */
@@ -30,7 +33,10 @@ public enum Bound {
     /**
      * The clock drift in parts per million. In each jump, each node's clock runs either fast or slow by this amount.
      */
-    DRIFT_PPM(0, "PPM", "How much each node's clock runs fast or slow in a clock jump, in parts per million (default: 0)."),
+    DRIFT_PPM(
+            0,
+            "PPM",
+            "How much each node's clock runs fast or slow in a clock jump, in parts per million (default: 0)."),
     /** Number of connections that open or close after the start. */
     LINKS(0, "N", "Maximum number of times that a connection opens or closes (default: 0)."),
     /** Number of application requests, such as a leadership transfer or a sale. */

@@ -135,7 +135,8 @@ public record ExploreFile(
         }
         String now = broken == null ? "none" : broken.toString();
         // The descriptions are not compared, because another release may word them differently.
-        boolean isSameViolation = taken.size() == steps.size() && propertyOf(now).equals(property());
+        boolean isSameViolation =
+                taken.size() == steps.size() && propertyOf(now).equals(property());
         return new Replay<>(
                 broken == null ? null : new Finding<>(broken, start, taken),
                 isSameViolation ? List.of() : List.of("recorded: " + violation + "; now: " + now));

@@ -62,8 +62,8 @@ final class Connection implements AutoCloseable {
             close();
             throw new KernelFailure(readError(reply));
         } else if (!Value.of(VERSION).equals(reply.fields().get("version"))) {
-            throw abort(
-                    "replied to the request \"hello\" with " + JsonValues.write(reply) + "; the expected reply is {\"version\":" + VERSION + "}");
+            throw abort("replied to the request \"hello\" with " + JsonValues.write(reply)
+                    + "; the expected reply is {\"version\":" + VERSION + "}");
         }
     }
 

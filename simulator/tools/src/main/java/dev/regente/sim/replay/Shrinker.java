@@ -157,9 +157,9 @@ public final class Shrinker {
         brokenAssumption =
                 findViolation(first).map(Shrinker::findBrokenAssumption).orElse(null);
         best = runAndMeasureFailure(file.scenario(), Choices.replay(file.choices()), Long.MAX_VALUE)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "cannot shrink for " + property + ", because another property is violated first; this run violates: "
-                                + String.join(", ", findViolatedProperties(first))));
+                .orElseThrow(() -> new IllegalArgumentException("cannot shrink for " + property
+                        + ", because another property is violated first; this run violates: "
+                        + String.join(", ", findViolatedProperties(first))));
         Size before = best.size();
         Size last;
         do {

@@ -31,7 +31,8 @@ public final class ResultTable {
      */
     public ResultTable addRow(Object... values) {
         if (values.length != columns.size()) {
-            throw new IllegalArgumentException("a row needs one value for each of the columns " + columns + ", but has " + values.length);
+            throw new IllegalArgumentException(
+                    "a row needs one value for each of the columns " + columns + ", but has " + values.length);
         }
         rows.add(Arrays.asList(values.clone()));
         return this;

@@ -20,8 +20,8 @@ public record Shard(int number, int of) {
     /** Rejects a number that is not between 0 and {@code of - 1}, and an invalid number of shards. */
     public Shard {
         if (of < 1 || of > MAX || number < 0 || number >= of) {
-            throw new IllegalArgumentException(
-                    "--shard is numbered from zero and must be from 0/" + of + " to " + (of - 1) + "/" + of + ", not " + number + "/" + of);
+            throw new IllegalArgumentException("--shard is numbered from zero and must be from 0/" + of + " to "
+                    + (of - 1) + "/" + of + ", not " + number + "/" + of);
         }
     }
 

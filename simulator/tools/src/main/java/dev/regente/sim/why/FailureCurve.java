@@ -33,7 +33,8 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
     /** Rejects too few points or runs. */
     public FailureCurve {
         if (points < 2 || runs < 2) {
-            throw new IllegalArgumentException("a failure curve needs at least two points, and at least two runs from each point");
+            throw new IllegalArgumentException(
+                    "a failure curve needs at least two points, and at least two runs from each point");
         }
     }
 

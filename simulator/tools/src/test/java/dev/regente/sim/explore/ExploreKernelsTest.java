@@ -70,14 +70,19 @@ class ExploreKernelsTest {
     void replayComparesThePropertyButNotTheWordingOfAViolation() {
         KernelModel model = classic();
         Finding<SystemState> finding = Searches.all(model, LIMITS).findings().get(0);
-        String text = ExploreFile.of("any", List.of(), Bounds.NONE, model, finding).toText();
+        String text =
+                ExploreFile.of("any", List.of(), Bounds.NONE, model, finding).toText();
 
-        ExploreFile reworded = ExploreFile.parse(text.replace(finding.violation().detail(), "in other words"));
-        ExploreFile otherProperty = ExploreFile.parse(text.replace("violation one-leader-at-a-time", "violation other"));
+        ExploreFile reworded =
+                ExploreFile.parse(text.replace(finding.violation().detail(), "in other words"));
+        ExploreFile otherProperty =
+                ExploreFile.parse(text.replace("violation one-leader-at-a-time", "violation other"));
 
         assertThat(reworded.violation()).endsWith("in other words");
-        assertThat(reworded.replay(classic(), (step, state) -> {}).differences()).isEmpty();
-        assertThat(otherProperty.replay(classic(), (step, state) -> {}).differences()).hasSize(1);
+        assertThat(reworded.replay(classic(), (step, state) -> {}).differences())
+                .isEmpty();
+        assertThat(otherProperty.replay(classic(), (step, state) -> {}).differences())
+                .hasSize(1);
     }
 
     @ParameterizedTest

@@ -32,8 +32,8 @@ final class Clocks {
                     "drift-ppm must be from 0 to " + MAX_DRIFT_PPM + " millionths, not " + driftPpm);
         }
         if (driftPpm > 0 && (jumps > MAX_DRIFTING_JUMPS || nodes.size() > MAX_DRIFTING_NODES)) {
-            throw new IllegalArgumentException("with drift-ppm, explore supports at most " + MAX_DRIFTING_JUMPS + " ticks and "
-                    + MAX_DRIFTING_NODES + " nodes");
+            throw new IllegalArgumentException("with drift-ppm, explore supports at most " + MAX_DRIFTING_JUMPS
+                    + " ticks and " + MAX_DRIFTING_NODES + " nodes");
         }
         this.nodes = nodes;
         this.jumpNanos = jumpNanos;
