@@ -61,7 +61,7 @@ public final class Algorithms {
     /**
      * The built-in algorithms. A kernel of your own needs no entry, because a scenario names its class. For a new
      * entry, also add its messages to {@code KnownRecords}, its position in the menu to {@code playground-setup.js},
-     * its description in both languages to {@code playground-words.js} and, if it is a ring, its name to {@code
+     * its description in both languages to {@code playground-words.js} and, for a ring algorithm, its name to {@code
      * story.js}.
      */
     private static final List<SimulatedAlgorithm> ALL = List.of(
@@ -146,7 +146,8 @@ public final class Algorithms {
     static final String CLASS_PREFIX = "class:";
 
     /**
-     * The prefix that selects a kernel in a child process, whose program the command line names: {@code process:bully}.
+     * The prefix that selects a kernel that runs as an external program, which is given on the command line. Example:
+     * {@code process:bully}.
      */
     static final String PROCESS_PREFIX = "process:";
 
@@ -234,15 +235,17 @@ public final class Algorithms {
                 : Optional.empty();
     }
 
-    /** Returns whether the cluster runs a user's kernel: a class, or a program. */
+    /**
+     * Returns whether the cluster runs a kernel that the user wrote, either as a Java class or as an external program.
+     */
     public static boolean namesOwnKernel(Scenario.Cluster cluster) {
         return namesKernelClass(cluster) || processName(cluster).isPresent();
     }
 
     /**
-     * Returns the algorithm that a cluster names, or the user's kernel that it names. Without a failure detector,
-     * {@code bully} and {@code ring} are the textbook's Bully and list ring. The result is empty if the election
-     * library runs the algorithm.
+     * Returns the built-in algorithm or the user's kernel that {@code cluster} selects. Without a failure detector,
+     * {@code bully} and {@code ring} are the textbook's Bully and list ring. The result is empty if the name selects
+     * one of the election library's own algorithms.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */

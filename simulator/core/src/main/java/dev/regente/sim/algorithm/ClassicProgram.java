@@ -24,7 +24,7 @@ public final class ClassicProgram implements Program {
     /** Creates the kernel of one process. */
     @FunctionalInterface
     public interface Maker {
-        /** Creates a kernel of this node; {@code first} tells whether it is the node's first process. */
+        /** Creates a kernel for {@code node}; {@code first} tells whether the node is starting for the first time. */
         Kernel<ElectionMessage> make(NodeId node, boolean first);
     }
 

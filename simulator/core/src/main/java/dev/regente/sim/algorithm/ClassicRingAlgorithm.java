@@ -20,7 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A ring algorithm that uses the election library's kernels for the safety level {@code classic}.
+ * A ring algorithm that uses the election library's kernels (deterministic state machines) for the safety level
+ * {@code classic}.
  *
  * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), nodes
  * acknowledge each hop and skip a silent successor after the timeout. In a scenario without failures they neither
@@ -37,7 +38,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
 
     /**
      * The name of the rule that lets a node know several successors. Without the rule, a node knows only its direct
-     * successor and cannot skip it.
+     * successor and cannot skip that successor if it fails.
      */
     private static final String SUCCESSOR_LIST = "successor-list";
 
@@ -83,7 +84,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
         return true;
     }
 
-    /** Creates the program that the simulated nodes run in this scenario. */
+    /** Creates the program that the simulated nodes run in the given scenario. */
     @Override
     public Program program(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();

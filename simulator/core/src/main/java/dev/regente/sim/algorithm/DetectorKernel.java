@@ -16,10 +16,10 @@ import java.util.TreeSet;
 
 /**
  * Wraps a Bully or Ring kernel so that it uses an oracle, a failure detector that knows which nodes are down. By
- * itself, a kernel of the level {@code classic} treats silence as a crash. Here its suspicion timers expire only when
- * the oracle suspects the node too. This turns Bully into its variant for failure detectors (S. D. Stoller, "Leader
- * election in distributed systems with crash failures", 1997): a candidate waits for each higher node until it answers
- * or is known to be down.
+ * itself, a kernel of the level {@code classic} treats silence as a crash. With this wrapper, the kernel's suspicion
+ * timers expire only when the oracle suspects the node too. This turns Bully into its variant for failure detectors (S.
+ * D. Stoller, "Leader election in distributed systems with crash failures", 1997): a candidate waits for each higher
+ * node until it answers or is known to be down.
  */
 public final class DetectorKernel implements Kernel<ElectionMessage> {
     /** How long to wait for the acknowledgement of a hop: longer than any run, so that the oracle decides. */
@@ -34,7 +34,10 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
     private final boolean perfect;
     private final TreeSet<NodeId> suspected = new TreeSet<>();
 
-    /** Wraps {@code algorithm}, the {@code classic} kernel of {@code node}, so that it uses the cluster's oracle. */
+    /**
+     * Wraps {@code algorithm}, the {@code classic} kernel of {@code node}, so that the kernel uses the cluster's
+     * oracle.
+     */
     DetectorKernel(Kernel<ElectionMessage> algorithm, NodeId node, Scenario.Cluster cluster) {
         if (!(algorithm instanceof ClassicBully) && !(algorithm instanceof ClassicRing)) {
             throw new IllegalArgumentException(

@@ -5,13 +5,14 @@ import dev.regente.sim.algorithm.paper.Setting;
 import java.util.function.Function;
 
 /**
- * Loads kernels that users wrote, by the name of a Java class or of an external program. The implementation is found
- * with {@link java.util.ServiceLoader}; the browser build has no implementation.
+ * Loads kernels (election algorithms written as deterministic state machines) that users wrote, by the name of a Java
+ * class or of an external program. The implementation is found with {@link java.util.ServiceLoader}; the browser build
+ * has no implementation.
  */
 public interface KernelClasses {
 
     /**
-     * Returns a factory of kernels of this class.
+     * Returns a factory that creates instances of the kernel class {@code className}.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if there is no such class or it is not a kernel; the message
      *     says what to do
@@ -19,7 +20,7 @@ public interface KernelClasses {
     Function<Setting, Kernel<?>> find(String className);
 
     /**
-     * Returns a factory of kernels that run in the program with this name.
+     * Returns a factory of kernels that run in the external program called {@code name}.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the user has named no such program, or it does not start
      */

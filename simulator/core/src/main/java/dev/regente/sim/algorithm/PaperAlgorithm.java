@@ -22,7 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * An election algorithm from the literature, or a user's own, whose kernels are created from a {@link Setting}.
+ * An election algorithm from the literature, or a user's own, whose kernels (the state machines that the nodes run) are
+ * created from a {@link Setting}.
  *
  * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
  * @param ring whether the nodes form a ring; nodes that are down from the start are then left out of it
@@ -59,7 +60,7 @@ public record PaperAlgorithm(
         return name.equals("bully");
     }
 
-    /** Creates the program that the simulated nodes run in this scenario. */
+    /** Creates the program that the simulated nodes run in the given scenario. */
     @Override
     public Program program(Scenario scenario) {
         return new PaperProgram(scenario);
@@ -97,8 +98,9 @@ public record PaperAlgorithm(
         }
 
         /**
-         * Returns the initial leader, or null. Bully in the form of Coulouris must know which leader failed, so if the
-         * scenario names none and the highest node is down, that node counts as the former leader.
+         * Returns the initial leader, or null. The Bully variant in the textbook by Coulouris et al. must know which
+         * leader failed, so if the scenario names no initial leader and the highest node is down, that node counts as
+         * the former leader.
          */
         private NodeId findInitialLeader() {
             if (cluster.initialLeader() != null
@@ -154,8 +156,8 @@ public record PaperAlgorithm(
 
         /**
          * Returns the peers that a node connects to. Connections are needed only for an oracle failure detector, which
-         * reports crashes through them. Otherwise none are opened, because the papers assume no connections and opening
-         * them is slow in a very large cluster.
+         * reports crashes through them. Without such a detector no connections are opened, because the papers assume no
+         * connections and opening them is slow in a very large cluster.
          */
         @Override
         public List<NodeId> connections(NodeId node, List<NodeId> all) {
@@ -184,7 +186,10 @@ public record PaperAlgorithm(
         return message instanceof CountedMessage counted ? counted.ids() : 0;
     }
 
-    /** Reports the highest number of phases of any running node. */
+    /**
+     * Returns the report entry {@code phases}: the highest number of algorithm phases that any running node has gone
+     * through.
+     */
     @Override
     public Map<String, Object> report(World world) {
         long phases = -1;

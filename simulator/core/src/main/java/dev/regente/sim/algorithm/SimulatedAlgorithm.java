@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An election algorithm that a scenario selects by its name in {@code cluster.algorithm}. Each node runs one of its
- * kernels (deterministic state machines) under the name {@value #PART}. They report the leader with the notices of
+ * An election algorithm that a scenario selects by its name in {@code cluster.algorithm}. Each node runs the algorithm
+ * as a kernel (a deterministic state machine) named {@value #PART}. The kernels report the leader with the notices of
  * {@link dev.regente.election.protocol.ElectionNotice}: {@code Elected} and {@code Revoked} when the node gains and
  * loses leadership, and {@code LeaderChanged} when the node accepts another leader, itself, or none.
  */
@@ -26,10 +26,10 @@ public interface SimulatedAlgorithm {
     String description();
 
     /**
-     * Creates the program that the nodes of this scenario run. Every run needs a new one.
+     * Creates the program that the nodes of the given scenario run. Every run needs a new program.
      *
-     * @throws dev.regente.sim.scenario.ScenarioException if the algorithm cannot run this scenario; the message says
-     *     what to change
+     * @throws dev.regente.sim.scenario.ScenarioException if the algorithm cannot run the given scenario; the message
+     *     says what to change
      */
     Program program(Scenario scenario);
 
@@ -48,7 +48,9 @@ public interface SimulatedAlgorithm {
      */
     Map<String, Set<Assumption>> claims();
 
-    /** Returns the claims in this scenario, whose settings may make the algorithm rely on more than its paper does. */
+    /**
+     * Returns the claims in the given scenario, whose settings may make the algorithm rely on more than its paper does.
+     */
     default Map<String, Set<Assumption>> claims(Scenario scenario) {
         return claims();
     }
@@ -62,14 +64,14 @@ public interface SimulatedAlgorithm {
     }
 
     /**
-     * Returns whether this is the textbook Bully or a textbook ring. Only these support the fault {@code elect} and
-     * node ids from 0.
+     * Returns whether the algorithm supports two features of textbook exercises: starting an election on demand (the
+     * scenario's {@code elect} action), and numbering nodes from 0. Only the textbook Bully and ring algorithms do.
      */
     default boolean isBullyOrRing() {
         return false;
     }
 
-    /** Returns what the algorithm adds to the final report, such as {@code phases}. */
+    /** Returns the figures that the algorithm adds to the final report of a run, such as {@code phases}. */
     default Map<String, Object> report(World world) {
         return Map.of();
     }

@@ -23,8 +23,8 @@ import java.util.regex.Pattern;
  * everything that can be reached along these edges.
  *
  * <p>An event that leaves its node unchanged (same saved state, no timer started or stopped, nothing written), such as
- * the rejection of a message, leads only to what it sent and requested. Later events on its node would have happened
- * without it.
+ * the rejection of a message, precedes only the events caused by its own messages and requests. It is not a predecessor
+ * of later events on its node, because they would have happened anyway.
  *
  * <p>Faults and repairs, such as a partition, send no messages but may influence everything after them. So they belong
  * to every causal past that ends after them.
@@ -89,7 +89,7 @@ public final class CausalGraph implements Checker {
         };
     }
 
-    /** Returns whether this kind of event is a fault or a repair, and so not caused by the simulated program. */
+    /** Returns whether the given kind of event is a fault or a repair, and so not caused by the simulated program. */
     private static boolean isFaultOrRepair(Occurrence.Kind kind) {
         return switch (kind) {
             case CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> true;
@@ -112,7 +112,7 @@ public final class CausalGraph implements Checker {
         return cause[event];
     }
 
-    /** Returns the causal past of these events, including them. */
+    /** Returns the causal past of the given events, including them. */
     public BitSet past(List<Integer> events) {
         BitSet past = new BitSet(size);
         int latest = -1;
@@ -138,9 +138,9 @@ public final class CausalGraph implements Checker {
 
     /**
      * Returns the causal past of a violation that was found after the last event. It is traced back from the last event
-     * of {@code node}, and from one event of each other node that the text names (as in {@code [n2, n5] all lead}): the
-     * last event in which that node acquired the exclusive role, or else the last that changed it. If no node is named,
-     * it is traced back from the last events of all nodes.
+     * of {@code node}, and from one event of each other node that the violation's description {@code text} names (as in
+     * {@code [n2, n5] all lead}): the last event in which that node acquired the exclusive role, or else the last that
+     * changed it. If no node is named, it is traced back from the last events of all nodes.
      *
      * @param node the node on which the violation was found, or null if it concerns no single node
      */

@@ -33,9 +33,9 @@ public final class CausalStory implements Checker {
     private final List<DescribedEvent> events = new ArrayList<>();
 
     /**
-     * An event in words.
+     * The textual description of an event.
      *
-     * @param effects its effects, each after a semicolon
+     * @param effects the event's effects, each preceded by a semicolon
      * @param routine the name under which a routine event is counted; null for other events
      * @param begins whether the event is only the start of the node
      */
@@ -100,14 +100,14 @@ public final class CausalStory implements Checker {
         return kind.toString();
     }
 
-    /** A sentence of the story. */
+    /** One line of the explanation. */
     private record Line(int event, StringBuilder text) {
         Line(int event, String text) {
             this(event, new StringBuilder(text));
         }
     }
 
-    /** Returns how many events of the causal past have a number in the story. */
+    /** Returns the number of steps in the explanation of a violation. Events that are only counted are not steps. */
     public int steps(NodeId node, String detail) {
         return (int) lines(causes.pastOf(node, detail)).stream()
                 .filter(line -> line.event >= 0)
@@ -115,10 +115,10 @@ public final class CausalStory implements Checker {
     }
 
     /**
-     * Returns the story of a violation that was found after the last event.
+     * Returns the lines that explain a violation that was found after the last event.
      *
      * @param node the node on which the violation was found, or null if it concerns no single node
-     * @param text the description of the violation, which ends the story
+     * @param text the description of the violation, which becomes the last line
      * @param detail the violation as the checker reported it
      */
     public List<String> of(NodeId node, String text, String detail) {
@@ -178,7 +178,10 @@ public final class CausalStory implements Checker {
         }
     }
 
-    /** Summarizes the leading events that only start nodes. Returns the number of the first event after them. */
+    /**
+     * Adds one line that summarizes the initial events, in which nodes only start. Returns the number of the first
+     * event after them.
+     */
     private int describeStart(BitSet past, List<Line> lines) {
         List<String> plain = new ArrayList<>();
         List<String> others = new ArrayList<>();

@@ -55,7 +55,10 @@ final class EventDescriptions {
         };
     }
 
-    /** Describes the effects of an event, each after a semicolon. */
+    /**
+     * Describes the effects of an event. Each effect is preceded by a semicolon, so that the result can be appended to
+     * the event's description.
+     */
     static String describeEffects(Occurrence o, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         StringBuilder text = new StringBuilder();
         Map<SentMessage, String> sent = new LinkedHashMap<>(); // the receivers of each message

@@ -23,9 +23,10 @@ public final class EventsByNode implements Checker {
     /**
      * An event.
      *
-     * @param number its index in the run
+     * @param number the index of the event in the run
      * @param what the event and its effects, without times and without sent messages
-     * @param sent for each message sent: the receiver, and the type with the fate of the message
+     * @param sent for each message sent: the receiver, and the message type followed by what the network did with the
+     *     message
      * @param peer the other node that took part; null for none
      * @param line the event formatted as a line of a trace
      * @param cause the number of the event that caused it; -1 for none

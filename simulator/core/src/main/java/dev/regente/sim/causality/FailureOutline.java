@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 
 /**
  * Summarizes a failed run in a few numbered steps: its faults, its leader changes, and the events of the application.
- * Unlike {@link CausalStory}, it omits how leaders were elected, and includes events outside the causal past of the
+ * Unlike {@link CausalStory}, it omits how leaders were elected, and includes events that did not causally precede the
  * violation, such as a crash or a message that never arrived.
  */
 public final class FailureOutline implements Checker {
@@ -115,7 +115,7 @@ public final class FailureOutline implements Checker {
 
     /**
      * Returns the steps as numbered lines. If there are too many, it prefers later steps, and steps that mention the
-     * same values as the application's last result.
+     * same values as the last notice that the application published.
      */
     public List<String> lines() {
         Set<String> disputed = steps.stream()

@@ -64,7 +64,7 @@ public final class RunDiff {
      * @param here the number of the event in the first run; -1 if the node has no more events there
      * @param there the number of the event in the second run; -1 if the node has no more events there
      * @param lineHere the event of the first run as a line of a trace, or "(nothing more happens here)"
-     * @param same how many events match, on all nodes
+     * @param same the number of events that match, summed over all nodes
      */
     public record Divergence(String place, int here, int there, String lineHere, String lineThere, int same) {}
 

@@ -89,7 +89,8 @@ public final class Choices {
     }
 
     /**
-     * Returns the stream with this label. Every call returns the same object, so callers that choose often can keep it.
+     * Returns the stream with the given label. Every call returns the same object, so callers that choose often can
+     * keep it.
      */
     public Stream stream(String label) {
         return streams.computeIfAbsent(label, Stream::new);
@@ -115,7 +116,7 @@ public final class Choices {
         return recording == null ? new Recording() : recording;
     }
 
-    /** Returns where a replay first diverged from its recording, in one sentence. */
+    /** Returns a sentence that says where a replay first diverged from its recording; empty if it has not diverged. */
     public Optional<String> divergence() {
         return Optional.ofNullable(divergence);
     }
@@ -130,7 +131,7 @@ public final class Choices {
         return divergence();
     }
 
-    /** Returns the label of the last choice; "none" before the first. */
+    /** Returns the label of the most recent choice, or "none" if no choice has been made. */
     public String lastAsked() {
         return lastAsked == null ? "none" : lastAsked.label;
     }
@@ -284,7 +285,7 @@ public final class Choices {
         private long[] offsets = new long[64];
         private int size;
 
-        /** Returns the index of this label, in the order of first use, and adds the label if it is new. */
+        /** Returns the index of the given label, in the order of first use, and adds the label if it is new. */
         public int label(String label) {
             Integer index = indices.get(label);
             if (index == null) {
@@ -295,7 +296,7 @@ public final class Choices {
             return index;
         }
 
-        /** Returns the index of this label; -1 if it never occurs. */
+        /** Returns the index of the given label; -1 if it never occurs. */
         int find(String label) {
             return indices.getOrDefault(label, -1);
         }

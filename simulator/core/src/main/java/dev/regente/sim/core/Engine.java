@@ -11,10 +11,12 @@ import java.util.function.Supplier;
 
 /**
  * The event loop of a {@link Simulation}. Start reading at {@link #step}: it takes the next item from the queue, checks
- * that it is still valid, lets a kernel handle the event, and calls the checkers.
+ * that it is still valid, lets a kernel (a node's deterministic state machine) handle the event, and calls the
+ * checkers, which verify properties of the run.
  *
  * <p>The queue holds {@link QueuedEvent} items. {@link Processes} starts and stops processes, {@link Links} transports
- * messages, and {@link StateHashes} adds the kernels' states to the fingerprint.
+ * messages, and {@link StateHashes} adds the kernels' states to the run's fingerprint, a hash of everything that
+ * happened.
  */
 final class Engine {
     /** Added to the sequence number of a timer, so that it fires after all other events of the same instant. */
@@ -308,7 +310,7 @@ final class Engine {
         queue.add(item, 0, Long.MIN_VALUE + node.index);
     }
 
-    /** Returns the hash of a part's name. The last one is cached, because there are few names. */
+    /** Returns the hash of a kernel's name. The most recent hash is cached, because there are few names. */
     @SuppressWarnings("ReferenceEquality") // names are nearly always the same object; else the hash is computed again
     long nameHash(String part) {
         if (part != recentName) {

@@ -55,7 +55,7 @@ final class EventQueue {
         put(item, at);
     }
 
-    /** Subtracts {@code nanos} from all times, and forgets which events caused the items. */
+    /** Subtracts {@code nanos} from all times, and clears each item's reference to the event that caused it. */
     void subtractTime(long nanos) {
         for (int i = 0; i < size(); i++) {
             times[i] -= nanos;
@@ -133,8 +133,8 @@ final class EventQueue {
     }
 
     /**
-     * Removes and returns the item with this sequence number; returns null if there is none. This is slow, because it
-     * rebuilds the heap.
+     * Removes and returns the item with the given sequence number; returns null if there is none. This is slow, because
+     * it rebuilds the heap.
      */
     QueuedEvent remove(long order) {
         List<QueuedEvent> others = all();

@@ -170,7 +170,9 @@ final class ExactMath {
         };
     }
 
-    /** Returns whether subtracting this multiple of half of pi from an angle cancels more than {@code bits} bits. */
+    /**
+     * Returns whether subtracting the given multiple of half of pi from an angle cancels more than {@code bits} bits.
+     */
     private static boolean losesPrecision(int size, int quarters, double left, int bits) {
         int multiple =
                 switch (quarters) {

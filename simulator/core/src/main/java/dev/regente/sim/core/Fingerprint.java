@@ -9,7 +9,7 @@ package dev.regente.sim.core;
  */
 public record Fingerprint(long high, long low) {
     /**
-     * One letter for each kind of input to the hash (an ingredient), in the order of their bits: time, node, kind,
+     * One letter for each kind of input to the hash, in the order of the bit flags below: time, node, kind,
      * message, effects, state.
      */
     public static final String INGREDIENTS = "tnkmds";
@@ -68,7 +68,7 @@ public record Fingerprint(long high, long low) {
         private long high = 0x7265L;
         private long low = 0x6765L;
         private final int selected;
-        private Rolling[] separate; // a fingerprint for each ingredient; null unless requested
+        private Rolling[] separate; // a fingerprint for each kind of input; null unless requested
 
         Rolling(int ingredients) {
             selected = ingredients;
@@ -94,7 +94,7 @@ public record Fingerprint(long high, long low) {
             }
         }
 
-        /** From now on, also computes a separate fingerprint for each ingredient (kind of input). */
+        /** From now on, also computes a separate fingerprint for each kind of input. */
         void trackIngredientsSeparately() {
             separate = new Rolling[INGREDIENTS.length()];
             for (int i = 0; i < separate.length; i++) {
@@ -102,7 +102,7 @@ public record Fingerprint(long high, long low) {
             }
         }
 
-        /** Returns the separate fingerprint of the ingredient at this index of {@link #INGREDIENTS}. */
+        /** Returns the separate fingerprint of the kind of input at position {@code index} in {@link #INGREDIENTS}. */
         Fingerprint valueOf(int index) {
             return separate[index].value();
         }

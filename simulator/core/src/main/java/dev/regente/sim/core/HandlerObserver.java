@@ -3,7 +3,9 @@ package dev.regente.sim.core;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
-/** Observes the calls of kernels' handlers, so that a watchdog can find one that never returns. */
+/**
+ * Observes each call of a simulated node's event handler, so that a watchdog can detect a handler that never returns.
+ */
 public interface HandlerObserver {
     /** Does nothing. */
     HandlerObserver NONE = new HandlerObserver() {
@@ -25,8 +27,8 @@ public interface HandlerObserver {
     void end();
 
     /**
-     * Creates an observer for each run. It is found with {@link ServiceLoader}, so that every run is observed
-     * regardless of which code starts it. The browser build has no implementation.
+     * Creates an observer for each run. The implementation is found with {@link ServiceLoader}, so that every run is
+     * observed regardless of which code starts it. The browser build has no implementation.
      */
     interface Source {
         /** Returns the observer for a run that executes entirely on the calling thread. */

@@ -53,7 +53,7 @@ final class HandlerTwin {
         this.program = program;
     }
 
-    /** Creates the second kernels of a process that starts. */
+    /** Creates a twin for each kernel of a process that is starting. */
     void started(SimNode node) {
         while (twins.size() <= node.index) {
             twins.add(List.of());
@@ -70,14 +70,14 @@ final class HandlerTwin {
     }
 
     /**
-     * Returns whether the event with this number is handled twice. The sample does not use the run's recorded choices,
-     * so the check does not change the run.
+     * Returns whether the event with the given number is handled twice. The sample does not use the run's recorded
+     * choices, so the check does not change the run.
      */
     boolean samples(long event) {
         return Math.floorMod(SplitMix64.mix(event), 1_000_000L) < ppm;
     }
 
-    /** Saves the state before the handler runs, and lets the host log the effects. */
+    /** Saves the state before the handler runs, and makes the kernel's host log the handler's effects. */
     void beforeHandler(PartHost<?> part) {
         stateBefore = part.kernel.save();
         firstEffects.clear();
@@ -141,7 +141,10 @@ final class HandlerTwin {
         return text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...";
     }
 
-    /** The host of the second kernel: gives the same answers as the first one, and only logs the effects. */
+    /**
+     * The host of the twin. It returns the same time and random choices as the original kernel's host, and logs effects
+     * instead of carrying them out.
+     */
     private static final class ReplayHost<M> implements Host<M> {
         private final List<Effect> effects = new ArrayList<>();
         private final List<Effect> answers;

@@ -14,8 +14,8 @@ final class Links {
     private static final long MAX_HINT_NANOS = 5_000_000;
     private static final long MAX_LATE_HINT_NANOS = 2_000_000_000L;
     /**
-     * Used in place of an incarnation number in a {@code HINT_DOWN} about a node that has been down since the observer
-     * started.
+     * Used in place of an incarnation number in a {@code HINT_DOWN} about a node that has been down since the notified
+     * node started.
      */
     private static final int NEVER_CONNECTED = -1;
 
@@ -162,7 +162,7 @@ final class Links {
         simulation.queue.add(message, arrival);
     }
 
-    /** A message that is held back, and the number of the rule that holds it. */
+    /** A message that is held back, and the id under which the interceptor asked to hold it. */
     private record Held(int by, QueuedEvent.Message message) {}
 
     /** Returns the messages that are held back. They are not in the event queue, so they get negative ids. */
@@ -179,12 +179,12 @@ final class Links {
         return all;
     }
 
-    /** Returns the message with this id in {@link #heldList}; null if there is none. */
+    /** Returns the message with the given id in {@link #heldList}; null if there is none. */
     Object heldContent(long id) {
         return id < 0 && -1 - id < held.size() ? held.get((int) (-1 - id)).message().content : null;
     }
 
-    /** Delivers the messages that were held with this number, in the order of sending; returns how many. */
+    /** Delivers the messages that were held under the id {@code by}, in the order of sending; returns how many. */
     int release(int by) {
         List<Held> waiting = new ArrayList<>(held);
         held.clear();

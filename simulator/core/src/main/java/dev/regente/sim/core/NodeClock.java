@@ -4,7 +4,7 @@ package dev.regente.sim.core;
  * A node's monotonic clock: virtual time with an offset and a slightly wrong rate (drift). All arithmetic uses
  * integers, so results are the same on every platform.
  *
- * @param nanosBeforeZero how long before time zero the drift began
+ * @param nanosBeforeZero how long before the simulation's time zero the clock began to drift
  */
 record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     private static final long BILLION = 1_000_000_000L;
@@ -33,8 +33,8 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     }
 
     /**
-     * Returns what the clock shows at this virtual time. The value never decreases, because the drift is far below 100
-     * %.
+     * Returns what the clock shows at the given virtual time. The value never decreases, because the drift is far below
+     * 100 %.
      */
     long local(long trueNanos) {
         if (driftPpb == 0) {
@@ -47,7 +47,7 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         return offset + seconds * rate + rest * rate / BILLION; // rounded down: rest and rate are not negative
     }
 
-    /** Returns the first virtual time at which the clock shows at least this value. */
+    /** Returns the first virtual time at which the clock shows at least the given value. */
     long trueAt(long localNanos) {
         long wanted = localNanos - offset;
         if (driftPpb == 0) {

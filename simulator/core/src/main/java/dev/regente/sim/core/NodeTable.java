@@ -38,13 +38,13 @@ final class NodeTable {
         }
     }
 
-    /** Returns the node with this id, or null. */
+    /** Returns the node with the given id, or null. */
     SimNode find(NodeId id) {
         int number = id.number();
         return number < byNumber.length ? byNumber[number] : byId.get(id);
     }
 
-    /** Returns the node with this id, and throws {@link IllegalArgumentException} if there is none. */
+    /** Returns the node with the given id, and throws {@link IllegalArgumentException} if there is none. */
     SimNode existing(NodeId id) {
         SimNode node = find(id);
         if (node == null) {

@@ -72,7 +72,7 @@ public final class Occurrence {
     /**
      * A message that was sent.
      *
-     * @param number its number in the run, from 1; copies made by the network have the same one
+     * @param number the message's number in the run, from 1; duplicates made by the network have the same number
      */
     public record Sent(NodeId to, Object message, String type, Fate fate, long number) {}
 
@@ -141,12 +141,12 @@ public final class Occurrence {
         return node;
     }
 
-    /** Returns the name of the kernel that handled the event; null if none did. */
+    /** Returns the name of the kernel that handled the event; null if no kernel handled the event. */
     public String part() {
         return part;
     }
 
-    /** Returns the event as the kernel received it; null if none did. */
+    /** Returns the event as the kernel received it; null if no kernel handled the event. */
     public Event<?> event() {
         return event;
     }

@@ -17,8 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The simulated {@link Host} of one kernel in one process: it carries out the kernel's sends, timers, writes and random
- * choices. It rejects the same misuse as the production host.
+ * The simulated {@link Host} of one kernel (a deterministic state machine, also called a part) in one process: it
+ * carries out the kernel's sends, timers, writes and random choices. It rejects the same misuse as the production host.
  */
 final class PartHost<M> implements Host<M> {
     private static final long MAX_DELAY = Long.MAX_VALUE / 4;
@@ -37,7 +37,7 @@ final class PartHost<M> implements Host<M> {
     private long localNow;
     private boolean handling;
     long lastAskNanos;
-    /** The log for the effects of the current event; null for none. */
+    /** The list to which the effects of the current event are added; null if they are not logged. */
     List<HandlerTwin.Effect> effectLog;
 
     /** A timer that was started at least once. */
@@ -64,7 +64,7 @@ final class PartHost<M> implements Host<M> {
             this.fired = new Event.TimerFired<>(name);
         }
 
-        /** Queues this item for the timer's most recent start. */
+        /** Adds {@code item} to the event queue, at the due time of the timer's most recent start. */
         void enqueue(QueuedEvent.Timeout item, Engine simulation) {
             item.order = order;
             queued = item;

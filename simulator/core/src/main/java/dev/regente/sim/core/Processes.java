@@ -17,7 +17,7 @@ final class Processes {
     }
 
     /**
-     * Starts a process on this node; does nothing if one is running.
+     * Starts a process on the given node; does nothing if one is running.
      *
      * @param runsAs the id under which the process runs. It must be the {@code id} instance of a node, because it is
      *     compared by reference
@@ -54,8 +54,8 @@ final class Processes {
     }
 
     /**
-     * Tells the checkers about a process that is already running at time zero, and about the notices that it has
-     * published. Its kernels receive no event.
+     * Tells the run's checkers about a process that is already running at time zero, and about the notices that the
+     * process has published. The process's kernels (its state machines) receive no event.
      */
     void reportRunning(SimNode node, List<Notice> published) {
         for (int i = 0; i < node.parts.size(); i++) {
@@ -80,7 +80,7 @@ final class Processes {
         engine.recordEvent(Occurrence.Kind.CRASHED, node, why + torn);
     }
 
-    /** Reports what a kernel threw as a violation and stops the node, as a real host does. */
+    /** Reports an exception from a kernel as a violation and stops the node, as a real host does. */
     void onKernelException(SimNode node, Throwable failure) {
         if (failure instanceof InvariantBroken invariant) {
             engine.violation(invariant.invariant(), node.id, invariant.getMessage());

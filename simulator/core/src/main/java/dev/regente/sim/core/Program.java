@@ -36,9 +36,9 @@ public interface Program {
     }
 
     /**
-     * Returns the peers with which this node keeps a connection; its kernels are notified when one opens or closes. If
-     * a node lists another, the other must list it too; the node itself may be included. Messages can be sent between
-     * any two nodes.
+     * Returns the peers with which the given node keeps a connection; its kernels are notified when one opens or
+     * closes. If a node lists another, the other must list it too; the node itself may be included. Messages can be
+     * sent between any two nodes.
      *
      * <p>The default is all nodes, or none if there are more than {@value #MESH}, because a larger full mesh is too
      * expensive.
@@ -58,7 +58,7 @@ public interface Program {
     }
 
     /**
-     * Returns whether this node has a disk that outlives its process. Otherwise each process has a new disk, with
+     * Returns whether the given node has a disk that outlives its process. Otherwise each process has a new disk, with
      * another identity.
      */
     default boolean keepsDisk(NodeId node) {
@@ -73,7 +73,7 @@ public interface Program {
         return false;
     }
 
-    /** Returns whether this store keeps only its last record, instead of all. */
+    /** Returns whether the given store keeps only its last record, instead of all. */
     default boolean keepsOnlyLast(String part, String store) {
         return false;
     }

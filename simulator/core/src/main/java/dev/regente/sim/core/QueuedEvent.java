@@ -32,7 +32,7 @@ abstract class QueuedEvent {
         final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
         /** Whether the event is postponed while its process is paused. */
         final boolean waitsForProcess;
-        /** Whether the event keeps a slow node busy for its service time. */
+        /** Whether the event keeps a slow node busy for the node's simulated processing time. */
         final boolean takesTime;
         /** Whether the event cannot happen before its due time, even if the user picks it in an interactive run. */
         final boolean isTimed;
@@ -55,7 +55,7 @@ abstract class QueuedEvent {
     long time;
     long sequence;
     boolean cancelled;
-    /** Whether a slow node has already spent its service time on this event. */
+    /** Whether a slow node has already spent its simulated processing time on this event. */
     boolean served;
 
     private QueuedEvent(Kind kind, SimNode node, int process, long cause) {

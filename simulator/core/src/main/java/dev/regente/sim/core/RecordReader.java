@@ -10,7 +10,8 @@ import java.util.function.Function;
 public interface RecordReader {
 
     /**
-     * Returns a function that gives the components of a record of this class, in order; null if the class is unknown.
+     * Returns a function that gives the components of a record of the given class, in order; null if the class is
+     * unknown.
      */
     Function<Object, Object[]> reader(Class<?> type);
 
@@ -23,7 +24,8 @@ public interface RecordReader {
     }
 
     /**
-     * Returns whether this reader supports every record class. Such a reader is slow, so it is used only as a fallback.
+     * Returns whether this reader supports every record class. Such a reader uses reflection and is slow, so it is used
+     * only as a fallback.
      */
     default boolean readsAll() {
         return false;

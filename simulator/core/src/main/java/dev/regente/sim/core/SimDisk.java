@@ -10,8 +10,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The simulated disk of one node, with the durable records and the unsynced writes of each store. A crash keeps all
- * durable records, and a randomly chosen prefix of the unsynced writes.
+ * The simulated disk of one node, with the durable records and the unsynced writes of each store (a named file of
+ * records). A crash keeps all durable records, and a randomly chosen prefix of the unsynced writes.
  */
 public final class SimDisk {
     private final Map<String, Store> stores = new TreeMap<>();
@@ -119,7 +119,7 @@ public final class SimDisk {
     }
 
     /**
-     * Restores the contents that the disk had at this time.
+     * Restores the contents that the disk had at the given time.
      *
      * @param number the id by which the node can recognize the backup; 0 if the node cannot detect the restore
      */

@@ -14,7 +14,10 @@ final class SimLink {
     private Latency latency;
     int cuts;
     long lastArrival;
-    /** The incarnation of {@code to} that {@code from} is connected to; 0 if none. */
+    /**
+     * The incarnation (the number of the process, counting restarts) of {@code to} that {@code from} is connected to; 0
+     * if there is no connection.
+     */
     int connectedTo;
 
     SimLink(SimNode from, SimNode to) {
@@ -22,7 +25,7 @@ final class SimLink {
         this.to = to;
     }
 
-    /** Returns the stream that draws losses and latencies of messages. */
+    /** Returns the source of random choices for the losses and latencies of messages. */
     Choices.Stream transit(Choices choices) {
         if (transit == null) {
             transit = choices.stream(label());
@@ -39,7 +42,9 @@ final class SimLink {
         return latency;
     }
 
-    /** Returns the stream that draws when {@code from} notices changes of its connection. */
+    /**
+     * Returns the source of random choices for how soon {@code from} notices that the connection has opened or closed.
+     */
     Choices.Stream hints(Choices choices) {
         if (hints == null) {
             hints = choices.stream(label() + "/hint");

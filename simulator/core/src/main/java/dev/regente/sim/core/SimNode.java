@@ -26,7 +26,9 @@ final class SimNode {
     private Choices.Stream askStream;
     private Choices.Stream syncStream;
     private Choices.Stream clockStream;
-    /** The id under which its process runs: its own, unless a fault assigned that of another node. */
+    /**
+     * The id under which the node's process runs: the node's own id, unless a fault assigned the id of another node.
+     */
     NodeId runsAs;
 
     int incarnation;
@@ -41,7 +43,9 @@ final class SimNode {
     private int wipes;
     private int copies;
     private boolean hasNewWrites;
-    /** Whether the node's state must still be hashed. */
+    /**
+     * Whether the node's state has changed since it was last added to the run's fingerprint (a hash of the whole run).
+     */
     boolean needsHash;
 
     SimNode(Engine simulation, NodeId id, int index) {
@@ -52,7 +56,7 @@ final class SimNode {
         disk = new SimDisk(simulation.choices.unsharedStream(label("disk")).bits());
     }
 
-    /** Returns the name of its region, which never changes. */
+    /** Returns the name of this node's region, which never changes. */
     String region(Regions regions) {
         if (region == null) {
             region = regions.findRegionOf(id);
@@ -64,9 +68,10 @@ final class SimNode {
         return "node/" + id.number() + "/" + what;
     }
 
-    // Streams are created on first use to save memory, because most nodes of a very large cluster need few of them.
+    // Streams of random choices are created on first use to save memory, because most nodes of a very large
+    // cluster need few of them.
 
-    /** Returns the stream that draws when timers fire. */
+    /** Returns the source of random choices for the delays of timers. */
     Choices.Stream timerStream() {
         if (timerStream == null) {
             timerStream = simulation.choices.stream(label("timer"));
@@ -75,8 +80,8 @@ final class SimNode {
     }
 
     /**
-     * Returns the stream that draws which writes survive a crash or disk failure, and in which order a resumed process
-     * catches up.
+     * Returns the source of random choices that decide which writes survive a crash or disk failure, and in which order
+     * a resumed process handles the events that it missed.
      */
     Choices.Stream crashStream() {
         if (crashStream == null) {
@@ -99,7 +104,7 @@ final class SimNode {
         return syncStream;
     }
 
-    /** Returns the nodes with which this one keeps a connection, in the order of configuration. */
+    /** Returns the nodes with which this node keeps a connection, in the order of configuration. */
     List<SimNode> peers() {
         List<SimNode> peers = new ArrayList<>();
         for (NodeId peer : simulation.program.connections(id, simulation.conditions.nodes())) {
@@ -181,7 +186,7 @@ final class SimNode {
         parts.forEach(PartHost::rescheduleTimers);
     }
 
-    /** Subtracts {@code nanos} from all times. */
+    /** Subtracts {@code nanos} from all stored times, because the simulation redefines that moment as time zero. */
     void subtractTime(long nanos) {
         clock = clock.afterRestart(nanos);
         busyUntil -= nanos;

@@ -14,8 +14,9 @@ import java.util.function.Predicate;
  * A deterministic discrete-event simulation of one run of a distributed program. Time is virtual, in nanoseconds from
  * zero, and events are handled in order of time and then of scheduling. It is single-threaded and never blocks.
  *
- * <p>Configure it, add checkers, schedule faults and requests (asks), then call {@link #run}. An exception in a kernel
- * is reported as a violation and stops that node; only a bug in a checker or in the caller makes a method throw.
+ * <p>Configure it, add checkers, schedule faults and requests, then call {@link #run}. An exception in a kernel (a
+ * node's deterministic state machine) is reported as a violation and stops that node; only a bug in a checker or in the
+ * caller makes a method throw.
  */
 public final class Simulation implements World {
     final Engine engine;
@@ -63,10 +64,10 @@ public final class Simulation implements World {
     }
 
     /**
-     * Selects the kinds of input (the ingredients) from which the run's fingerprint is computed. This can show that a
-     * change to the program has left, for example, the messages unchanged.
+     * Selects the kinds of input from which the run's fingerprint (a hash of all its events) is computed. This can show
+     * that a change to the program has left, for example, the messages unchanged.
      *
-     * @param letters some of {@code tnkmds}: time, node, kind of event, message (or timer or ask), effects, state
+     * @param letters some of {@code tnkmds}: time, node, kind of event, message (or timer or request), effects, state
      */
     public Simulation ingredients(String letters) {
         if (engine.events > 0) {
@@ -151,7 +152,7 @@ public final class Simulation implements World {
 
     // ---- running
 
-    /** Runs up to and including this moment, or until the limit of violations is reached. */
+    /** Runs up to and including the given moment, or until the limit of violations is reached. */
     public void run(long untilNanos) {
         while (step(untilNanos)) {
             // each step is one event
@@ -162,7 +163,7 @@ public final class Simulation implements World {
         }
     }
 
-    /** Handles the next event due by this moment. Returns false if there is none, or the run was stopped. */
+    /** Handles the next event due by the given moment. Returns false if there is none, or the run was stopped. */
     public boolean step(long untilNanos) {
         return engine.step(untilNanos);
     }
@@ -179,7 +180,7 @@ public final class Simulation implements World {
         return waiting.waiting();
     }
 
-    /** Returns whether an event of {@link #waitingList} is due by this moment. */
+    /** Returns whether an event of {@link #waitingList} is due by the given moment. */
     public boolean hasEventUntil(long nanos) {
         return waiting.hasEventUntil(nanos);
     }
@@ -193,16 +194,16 @@ public final class Simulation implements World {
     }
 
     /**
-     * Returns the message or request with this id in {@link #waitingList} or {@link #stalledList}; null if there is
-     * none.
+     * Returns the message or request with the given id in {@link #waitingList} or {@link #stalledList}; null if there
+     * is none.
      */
     public Object waitingContent(long id) {
         return waiting.content(id);
     }
 
     /**
-     * Executes the waiting event with this id now, before all others. For a timer or a scheduled fault, the clock jumps
-     * to its due time, so that no timer fires early. Returns false if there is no such event or the run has been
+     * Executes the waiting event with the given id now, before all others. For a timer or a scheduled fault, the clock
+     * jumps to its due time, so that no timer fires early. Returns false if there is no such event or the run has been
      * stopped.
      */
     public boolean happen(long id) {
@@ -227,7 +228,7 @@ public final class Simulation implements World {
         }
     }
 
-    // ---- faults and asks
+    // ---- faults and requests
 
     /** Schedules an action at a moment of virtual time, before everything scheduled later for the same moment. */
     public void at(long nanos, Consumer<Simulation> action) {
@@ -235,7 +236,7 @@ public final class Simulation implements World {
     }
 
     /**
-     * Delivers a request (an ask) to the node's kernel named {@code part} after a short delay. Requests keep their
+     * Delivers a request to the node's kernel named {@code part} after a short delay. Requests keep their
      * order. Returns false if the node is down.
      */
     public boolean ask(NodeId id, String part, Ask ask) {
@@ -247,7 +248,7 @@ public final class Simulation implements World {
     }
 
     /**
-     * Delivers a request (an ask) to the node's kernel named {@code part} without a delay. Does nothing if the node is
+     * Delivers a request to the node's kernel named {@code part} without a delay. Does nothing if the node is
      * down.
      */
     public void askNow(NodeId id, String part, Ask ask) {
@@ -270,16 +271,16 @@ public final class Simulation implements World {
         }
     }
 
-    /** Starts a process on this node. Does nothing if one is already running. */
+    /** Starts a process on the given node. Does nothing if one is already running. */
     public void restart(NodeId id) {
         SimNode node = engine.nodes.existing(id);
         engine.processes.start(node, node.id);
     }
 
     /**
-     * Starts a process on this node under the id of another, as with a configuration copied to the wrong machine. It
-     * uses the disk of its own node, but sends messages as the node {@code other}. Does nothing if a process is already
-     * running.
+     * Starts a process on the given node under the id of another, as with a configuration copied to the wrong machine.
+     * It uses the disk of its own node, but sends messages as the node {@code other}. Does nothing if a process is
+     * already running.
      */
     public void restartAs(NodeId id, NodeId other) {
         engine.processes.start(engine.nodes.existing(id), engine.nodes.existing(other).id);
@@ -318,7 +319,7 @@ public final class Simulation implements World {
         }
     }
 
-    /** Pauses the process of this node: its timers fire late and its messages queue. */
+    /** Pauses the process of the given node: its timers fire late and its messages queue. */
     public void pause(NodeId id, long nanos) {
         SimNode node = engine.nodes.existing(id);
         if (node.up && !node.paused) {
@@ -398,8 +399,8 @@ public final class Simulation implements World {
     }
 
     /**
-     * Makes this node's process take {@code nanos} for each event, and handle events one after the other. Zero restores
-     * the normal speed.
+     * Makes the given node's process take {@code nanos} for each event, and handle events one after the other. Zero
+     * restores the normal speed.
      */
     public void slowNode(NodeId id, long nanos) {
         engine.nodes.existing(id).serviceNanos = nanos;
@@ -409,14 +410,14 @@ public final class Simulation implements World {
                 nanos == 0 ? "as fast as usual" : "takes " + Trace.seconds(nanos) + " s for each event");
     }
 
-    /** Sets the clock of this node forward. */
+    /** Sets the clock of the given node forward. */
     public void jumpClock(NodeId id, long nanos) {
         SimNode node = engine.nodes.existing(id);
         node.setClock(node.clock.shifted(nanos));
         engine.recordEvent(Occurrence.Kind.NODE, node, "clock jumps ahead by " + Trace.seconds(nanos) + " s");
     }
 
-    /** Changes the rate of this node's clock from now on, across restarts, even beyond the configured bound. */
+    /** Changes the rate of the given node's clock from now on, across restarts, even beyond the configured bound. */
     public void driftClock(NodeId id, long driftPpb) {
         SimNode node = engine.nodes.existing(id);
         node.faultDriftPpb = driftPpb;
@@ -433,7 +434,9 @@ public final class Simulation implements World {
         }
     }
 
-    /** Makes every fsync of this node take {@code extraNanos} longer from now on. Zero restores the normal speed. */
+    /**
+     * Makes every fsync of the given node take {@code extraNanos} longer from now on. Zero restores the normal speed.
+     */
     public void slowDisk(NodeId id, long extraNanos) {
         engine.nodes.existing(id).extraSyncNanos = extraNanos;
         String detail = extraNanos == 0 ? "disk as usual" : "disk slower by " + Trace.seconds(extraNanos) + " s";
@@ -541,7 +544,10 @@ public final class Simulation implements World {
         return engine.links.connected(engine.nodes.existing(one), engine.nodes.existing(other));
     }
 
-    /** Returns the running timers of a part by name, each with the moment of virtual time at which it is due. */
+    /**
+     * Returns the running timers of the node's kernel named {@code part}, by timer name, each with the moment of
+     * virtual time at which it is due.
+     */
     public SortedMap<String, Long> timers(NodeId id, String part) {
         return engine.nodes.existing(id).part(part).runningTimers();
     }

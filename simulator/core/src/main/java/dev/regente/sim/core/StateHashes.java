@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Adds the kernels' states to the run's fingerprint. To save time it does so only at intervals, and only for nodes that
- * have handled events since their state was last hashed.
+ * Adds the states of the kernels (the nodes' state machines) to the run's fingerprint, a hash of the whole run. To save
+ * time it does so only at intervals, and only for nodes that have handled events since their state was last hashed.
  */
 final class StateHashes {
     private static final int DEFAULT_INTERVAL = 1024;
@@ -39,7 +39,7 @@ final class StateHashes {
         }
     }
 
-    /** Queues a node for hashing whose {@code needsHash} is already set. */
+    /** Queues a node for hashing. The caller must already have set the node's {@code needsHash} flag. */
     void addChanged(SimNode node) {
         changedNodes.add(node);
     }
@@ -78,8 +78,8 @@ final class StateHashes {
     }
 
     /**
-     * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. These
-     * fields follow from the events, which are hashed anyway.
+     * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. Nothing
+     * is lost, because these fields are determined by the events, which are hashed anyway.
      */
     private static Value removeLaterFields(Value state) {
         if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {

@@ -11,11 +11,11 @@ import java.util.function.UnaryOperator;
 /** The shape of the simulated network: which nodes have a direct link to each other. */
 public sealed interface Topology permits Topology.Complete, Topology.Torus, Topology.Random, Topology.Links, Graph {
     /**
-     * Builds the graph of the links between these nodes. Returns null if the network is fully connected.
+     * Builds the graph of the links between the given nodes. Returns null if the network is fully connected.
      *
      * @param nodes all nodes, in the order of configuration
      * @param seed the seed for a random topology
-     * @throws IllegalArgumentException if these nodes cannot have such links; the message says why
+     * @throws IllegalArgumentException if the given nodes cannot have such links; the message says why
      */
     Graph among(List<NodeId> nodes, long seed);
 
@@ -32,7 +32,10 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
         }
     }
 
-    /** A grid whose opposite sides are joined, so that each node has four neighbours. Its sides are nearly equal. */
+    /**
+     * A grid whose opposite sides are joined, so that each node has four neighbours. The numbers of rows and columns
+     * are as close as possible.
+     */
     record Torus() implements Topology {
         private static final int SHORTEST = 3;
 

@@ -97,7 +97,7 @@ public final class Trace implements Checker {
         return seconds(nanos, 9);
     }
 
-    /** Formats nanoseconds as seconds with this number of decimals, up to nine. */
+    /** Formats nanoseconds as seconds with the given number of decimals, up to nine. */
     public static String seconds(long nanos, int decimals) {
         long unit = 1;
         for (int i = decimals; i < 9; i++) {

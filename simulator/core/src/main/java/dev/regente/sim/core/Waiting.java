@@ -6,7 +6,8 @@ import dev.regente.election.kernel.NodeId;
  * Describes a scheduled event that has not happened yet, so that the user of an interactive run can pick it.
  *
  * @param id the id of the event, which is the same in every repetition of the run
- * @param kind {@code message}, {@code timer}, {@code sync}, {@code ask} and so on
+ * @param kind {@code message}, {@code timer}, {@code sync} (an fsync), {@code ask} (a request from the application) and
+ *     so on
  * @param node where the event will happen; null for a scheduled fault
  * @param from the sender of a message; null otherwise
  * @param what the type of a message or the name of a timer; empty otherwise

@@ -25,12 +25,12 @@ final class WaitingEvents {
         return items.stream().map(QueuedEvent::describe).toList();
     }
 
-    /** Returns whether an event is due by this moment. */
+    /** Returns whether an event is due by the given moment. */
     boolean hasEventUntil(long nanos) {
         return queue.anyMatch(nanos, item -> isWaiting(item) && item.dueTime() <= nanos);
     }
 
-    /** Returns the events at paused processes, and the messages that a fault holds back. */
+    /** Returns the events that wait for a paused process, and the messages that a fault holds back. */
     List<Waiting> stalled() {
         List<Waiting> all = new ArrayList<>();
         engine.nodes.all.forEach(node ->
@@ -39,7 +39,7 @@ final class WaitingEvents {
         return all;
     }
 
-    /** Returns the message or request with this id; null if there is none. */
+    /** Returns the message or request with the given id; null if there is none. */
     Object content(long id) {
         List<QueuedEvent> all = new ArrayList<>(queue.all());
         all.removeIf(item -> !isWaiting(item));

@@ -16,16 +16,16 @@ public interface World {
     /** Returns all nodes, in the order of configuration. */
     List<NodeId> nodes();
 
-    /** Returns whether a process runs on this node, paused or not. */
+    /** Returns whether a process runs on the given node, paused or not. */
     boolean isUp(NodeId node);
 
-    /** Returns whether the process on this node is paused. */
+    /** Returns whether the process on the given node is paused. */
     boolean isPaused(NodeId node);
 
-    /** Returns how often a process has been started on this node: 1 for the first process, 0 before it. */
+    /** Returns how often a process has been started on the given node: 1 for the first process, 0 before it. */
     int incarnation(NodeId node);
 
-    /** Returns whether messages can pass in this direction, that is, whether no fault has cut it. */
+    /** Returns whether messages can pass in the given direction, that is, whether no fault has cut it. */
     boolean passes(NodeId from, NodeId to);
 
     /** Returns whether the two nodes have a link, and no fault cuts it in either direction. */
@@ -41,16 +41,16 @@ public interface World {
         return type.cast(kernel(node, part));
     }
 
-    /** Returns the disk of this node. */
+    /** Returns the disk of the given node. */
     SimDisk disk(NodeId node);
 
     /**
-     * Returns the value of this node's clock at a moment of virtual time, as {@code host.now()} would return it on that
-     * node.
+     * Returns the value of the given node's clock at a moment of virtual time, as {@code host.now()} would return it on
+     * that node.
      */
     long localNanos(NodeId node, long trueNanos);
 
-    /** Returns the first moment of virtual time at which this node's clock shows this value or more. */
+    /** Returns the first moment of virtual time at which the given node's clock shows the given value or more. */
     long trueNanos(NodeId node, long localNanos);
 
     /** Reports a violated property, at the present moment. */

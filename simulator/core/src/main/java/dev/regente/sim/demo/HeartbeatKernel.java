@@ -7,7 +7,10 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.NfdS;
 
-/** Sends heartbeats to one node at a fixed rate; that node counts them. */
+/**
+ * The state machine of one node in a benchmark: it sends heartbeats to a target node at a fixed rate or, on the target
+ * node itself, counts the heartbeats received.
+ */
 final class HeartbeatKernel implements Kernel<NfdS.Heartbeat> {
     private static final String DUE = "HEARTBEAT_DUE";
 

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 /**
  * Tracks disturbances of the cluster (faults, restarts and application requests), and which nodes are healthy enough to
  * lead. These are the preconditions of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}. Other checkers
- * query it, so it must observe each event before they do.
+ * query it, so this tracker must observe each event before they do.
  */
 final class DisturbanceTracker implements Checker {
     private final Set<NodeId> slow = new TreeSet<>();
@@ -80,13 +80,14 @@ final class DisturbanceTracker implements Checker {
     }
 
     /**
-     * Returns whether {@code other} would now answer a request from {@code node}, regardless of the speed of its disk.
+     * Returns whether {@code other} would now answer a request from {@code node}, however slow the disk of
+     * {@code other} is.
      */
     boolean canAnswer(NodeId node, NodeId other, World world) {
         return !other.equals(node) && world.isUp(other) && !world.isPaused(other) && world.connected(node, other);
     }
 
-    /** Returns whether this node has working links in both directions with a majority, counting itself. */
+    /** Returns whether the given node has working links in both directions with a majority, counting itself. */
     boolean reachesMajority(NodeId node, World world) {
         int linked = 1;
         for (NodeId other : world.nodes()) {
@@ -102,7 +103,7 @@ final class DisturbanceTracker implements Checker {
         return isHealthy(other, world) && world.connected(node, other);
     }
 
-    /** Returns whether this node could become the leader. */
+    /** Returns whether the given node could become the leader. */
     boolean couldLead(NodeId node, World world) {
         if (!world.isUp(node)) {
             return false; // a node that has been down from the start has no kernel to query

@@ -25,7 +25,8 @@ import java.util.TreeSet;
  *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at the level {@code
  *       leased}, the tokens of all nodes together grow in the order in which the leaders became active.
  *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the
- *       same time. Leadership begins or is extended only in an event, so a check after each event finds every overlap.
+ *       same time. Leadership begins or is extended only while a node handles an event, so a check after each event
+ *       finds every overlap.
  *   <li>{@code paired-notices}: on each node, the notices {@code Elected} and {@code Revoked} alternate, and each pair
  *       has the same token.
  *   <li>{@code ended-lead-stays-ended} (R8, the library's kernels only): a lease that has run out is not extended.
@@ -146,8 +147,8 @@ public final class ElectionChecks implements Checker {
     }
 
     /**
-     * Returns whether {@code isLeader()} of this node would return true now. A paused process counts too: its first
-     * call after the pause must not return true while another node leads.
+     * Returns whether {@code isLeader()} of the given node would return true now. A paused process counts too: its
+     * first call after the pause must not return true while another node leads.
      */
     static boolean leads(NodeId node, World world) {
         if (!world.isUp(node)) {
@@ -156,7 +157,7 @@ public final class ElectionChecks implements Checker {
         return isLeader(world.kernel(node, ElectionProgram.PART), world.localNanos(node, world.now()));
     }
 
-    /** Returns whether this kernel leads at this moment of its clock. */
+    /** Returns whether {@code kernel} is the leader when its node's clock shows {@code localNanos}. */
     public static boolean isLeader(Kernel<?> kernel, long localNanos) {
         return (kernel instanceof ElectionKernel election && election.isLeader(localNanos))
                 || (kernel instanceof LeaseKernel candidate && candidate.isLeader(localNanos));
@@ -170,7 +171,7 @@ public final class ElectionChecks implements Checker {
         return agreedLeader(world, world.nodes());
     }
 
-    /** Returns the agreed leader like {@link #agreedLeader(World)}, considering only these nodes. */
+    /** Returns the agreed leader like {@link #agreedLeader(World)}, considering only the given nodes. */
     public static NodeId agreedLeader(World world, List<NodeId> nodes) {
         NodeId agreed = null;
         for (NodeId node : nodes) {

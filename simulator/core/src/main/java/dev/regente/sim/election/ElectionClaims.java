@@ -48,7 +48,10 @@ public final class ElectionClaims {
         return known;
     }
 
-    /** Returns the claims at this level, by the name of the property. */
+    /**
+     * Returns the properties that the level {@code safety} guarantees, by name, each with the assumptions that it
+     * needs.
+     */
     public static Map<String, Set<Assumption>> of(SafetyLevel safety) {
         Map<String, Set<Assumption>> claims = new TreeMap<>();
         claims.put("paired-notices", Set.of());
@@ -76,7 +79,7 @@ public final class ElectionClaims {
             Set<Assumption> leased = EnumSet.of(
                     Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
             claims.put("one-leader-at-a-time", leased);
-            // Tokens grow in the order of activation only as long as no two nodes lead at once.
+            // Fencing tokens grow in the order in which leaders take office only as long as no two nodes lead at once.
             claims.put("tokens-only-grow", leased);
         }
         claims.put(

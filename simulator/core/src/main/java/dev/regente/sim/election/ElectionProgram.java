@@ -14,10 +14,11 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * A simulated program in which each node runs the election library's kernel.
+ * A simulated program in which each node runs the election library's kernel (its protocol state machine).
  *
  * @param settings the settings of each node
- * @param removed the protocol rules that all nodes disable, to show what breaks; empty for the real protocol
+ * @param removed the protocol rules that all nodes disable, to demonstrate why the rules are needed; empty for the real
+ *     protocol
  * @param nomination the algorithm that nominates candidates
  */
 public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<Rule> removed, Nomination nomination)
@@ -31,7 +32,7 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
         return new ElectionProgram(node -> settings.apply(node).withDraining(true), removed, nomination);
     }
 
-    /** Creates the kernel that this node runs. */
+    /** Creates the kernel that the given node runs. */
     @Override
     public List<Part<?>> parts(NodeId node) {
         ElectionSettings own = settings.apply(node);

@@ -69,7 +69,7 @@ public final class ElectionSystem implements SystemUnderTest {
                         && Set.of("bully", "ring").contains(cluster.algorithm()));
     }
 
-    /** Returns whether a lease store (the register) confirms the leader, instead of a majority. */
+    /** Returns whether a lease store, such as a database row, confirms the leader, instead of a majority. */
     static boolean hasRegister(Scenario.Cluster cluster) {
         return cluster.algorithm().equals(DATABASE);
     }
@@ -116,7 +116,7 @@ public final class ElectionSystem implements SystemUnderTest {
         return 16 * scenario.cluster().timeoutNanos() + 2 * scenario.cluster().leaseNanos();
     }
 
-    /** Returns the rules of this type that the scenario disables in {@code cluster.without}. */
+    /** Returns the rules of the given type that the scenario disables in {@code cluster.without}. */
     static <E extends Enum<E>> Set<E> parseDisabledRules(Scenario.Cluster cluster, Class<E> type) {
         Set<E> rules = EnumSet.noneOf(type);
         List<String> names = Stream.of(type.getEnumConstants())

@@ -8,9 +8,9 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 
 /**
- * Elects the scenario's {@code cluster.initial-leader} before time zero, at the safety levels where a leader needs the
- * votes of a majority. The real kernels hold this election, in a fault-free network and with a single candidate, so
- * terms, votes and leases at time zero are those of a real election.
+ * Elects the scenario's {@code cluster.initial-leader} before the simulated run begins at time zero, at the safety
+ * levels where a leader needs the votes of a majority. The library's real protocol code holds this election, in a
+ * fault-free network and with a single candidate, so terms, votes and leases at time zero are those of a real election.
  */
 final class InitialLeaderSetup {
     private static final long MAX_SETUP_NANOS = 60_000_000_000L;

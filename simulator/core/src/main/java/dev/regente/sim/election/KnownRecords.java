@@ -35,7 +35,7 @@ public final class KnownRecords implements RecordReader {
 
     /** Called by the service loader. */
     public KnownRecords() {
-        // what kernels save, write and explain
+        // saved states, disk writes and explanations
         add(Value.Num.class, r -> values(r.value()));
         add(Value.Text.class, r -> values(r.value()));
         add(Value.Seq.class, r -> values(r.items()));
@@ -161,8 +161,8 @@ public final class KnownRecords implements RecordReader {
     }
 
     /**
-     * Returns the fields of a record. The history of a configuration is omitted, so that runs of release 0.3 keep their
-     * fingerprints.
+     * Returns the fields of a saved record. For a membership configuration the field {@code history} is omitted, so
+     * that runs recorded by release 0.3 keep their hashes.
      */
     private static Map<String, Value> withoutHistory(Value.Rec rec) {
         if (!rec.name().equals("configuration") || !rec.has("history")) {

@@ -30,8 +30,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One simulated run of the election library's own kernels. With the workload {@code app: commands}, random nodes are
- * asked at the workload's rate to transfer leadership, to step down for a while, or to raise their minimum term.
+ * One simulated run of the election library's own kernels (its protocol state machines). With the workload
+ * {@code app: commands}, random nodes are asked at the workload's rate to transfer leadership, to step down for a
+ * while, or to raise their minimum term.
  */
 final class LibraryRun implements SystemRun {
     private static final long MILLI = 1_000_000;
@@ -133,8 +134,8 @@ final class LibraryRun implements SystemRun {
     }
 
     /**
-     * Wraps a checker so that it stops at the first membership change, which the user of an interactive run can make at
-     * any time.
+     * Wraps a checker so that it stops checking at the first membership change, which the user of an interactive run
+     * can make at any time.
      */
     private Checker withFixedMembers(Checker checker) {
         return (occurrence, world) -> {
@@ -267,7 +268,10 @@ final class LibraryRun implements SystemRun {
         }
     }
 
-    /** Schedules the next command. Commands disturb the cluster as faults do, so none is sent after the last fault. */
+    /**
+     * Schedules the next command. Commands disturb the cluster as faults do, so no command is sent after the last
+     * fault.
+     */
     private void scheduleCommand(Simulation simulation) {
         long mean = 1_000 * MILLI / Math.max(1, scenario.workload().perSecond());
         long next =

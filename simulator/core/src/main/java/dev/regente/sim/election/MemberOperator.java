@@ -21,9 +21,9 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command, it
- * repeatedly asks the current leader for the next step: a new node joins as an observer first, voters change one at a
- * time, and a leader that is to leave transfers leadership.
+ * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command for
+ * changing members, the operator repeatedly asks the current leader for the next step: a new node joins as an observer
+ * first, voters change one at a time, and a leader that is to leave transfers leadership.
  */
 public final class MemberOperator {
     private static final long PAUSE_NANOS = 5_000_000;
@@ -39,9 +39,9 @@ public final class MemberOperator {
     /**
      * Creates an operator with no change in progress.
      *
-     * @param inOneStep whether to change all voters at once, which kernels refuse unless the rule against it is
-     *     disabled
-     * @param mayChange tests whether the application on this leader currently allows these members
+     * @param inOneStep whether to change all voters at once, which nodes refuse unless the protocol rule "one voter at
+     *     a time" is disabled
+     * @param mayChange tests whether the application on a given leader currently allows a given new membership
      */
     public MemberOperator(Scenario scenario, boolean inOneStep, BiPredicate<NodeId, Roster> mayChange) {
         this.initialVoters = scenario.firstVoters();
@@ -51,7 +51,7 @@ public final class MemberOperator {
 
     /**
      * Returns the members with which a node is configured. A node that joins later knows the initial voters and itself,
-     * but they do not know it.
+     * but the initial voters do not know that node.
      */
     public static Roster settings(Scenario scenario, NodeId node) {
         List<Roster.Member> members = new ArrayList<>();
@@ -88,14 +88,14 @@ public final class MemberOperator {
     }
 
     /**
-     * Returns whether this node was once the only voter. With an old or empty disk, it could then form a majority alone
-     * although the cluster now has other voters.
+     * Returns whether the given node was once the only voter. With an old or empty disk, it could then form a majority
+     * alone although the cluster now has other voters.
      */
     boolean wasOnlyVoter(NodeId node) {
         return onlyVoters.contains(node);
     }
 
-    /** Starts to change the voters to these, replacing any change in progress. */
+    /** Starts to change the cluster's voters to {@code voters}, replacing any change in progress. */
     public void want(Simulation simulation, List<NodeId> voters) {
         Collection<NodeId> before = wanted.isEmpty() ? initialVoters : wanted;
         if (before.size() == 1) {

@@ -27,8 +27,8 @@ public enum Nomination {
     /** Nominates the highest node that answers. */
     BULLY,
     /**
-     * Nominates the best node that a message finds on its way around the ring. At the level {@code classic}, this is
-     * the textbook ring algorithm, whose message collects a list of ids.
+     * Sends a message around the ring, and nominates the highest-ranked node that the message visits. At the level
+     * {@code classic}, this is the textbook ring algorithm, whose message collects a list of ids.
      */
     RING,
     /**
@@ -37,7 +37,7 @@ public enum Nomination {
      */
     RANDOM;
 
-    /** Returns the factory of the nominator of a node. */
+    /** Returns a factory for the {@link Nominator} that implements this algorithm on one node. */
     public Function<Nominator.Confirmation, Nominator> nominator() {
         return switch (this) {
             case BULLY -> BullyNominator::new;
@@ -74,7 +74,7 @@ public enum Nomination {
         return starts ? ClassicBully.First.AT_ONCE : ClassicBully.First.AFTER_OTHERS;
     }
 
-    /** Returns the algorithm that has this name in scenario files. */
+    /** Returns the algorithm that has the given name in scenario files. */
     static Nomination named(String algorithm) {
         List<String> names = Arrays.stream(values()).map(Nomination::word).toList();
         int found = names.indexOf(algorithm);

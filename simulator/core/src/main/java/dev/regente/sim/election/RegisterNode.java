@@ -32,7 +32,7 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
      */
     public record Delete(long identity) implements Ask {}
 
-    /** An answer that waits until the write with this ticket is durable. */
+    /** An answer that is held back until the disk write identified by {@code ticket} is durable. */
     private record Answer(long ticket, NodeId to, long request, RegisterRow row) {
         Value toValue() {
             return Value.rec("answer")
@@ -58,7 +58,7 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
     /** The lease holder that was last published as the leader. */
     private NodeId published;
 
-    /** Creates the lease store on this node. */
+    /** Creates the lease store on the given node. */
     public RegisterNode(NodeId self) {
         this.self = self;
     }

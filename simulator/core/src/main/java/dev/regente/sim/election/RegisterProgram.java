@@ -23,7 +23,7 @@ public record RegisterProgram(
         Function<NodeId, ElectionSettings> settings, NodeId register, Set<LeaseRule> removed, Nomination nomination)
         implements Program {
 
-    /** Creates the kernel that this node runs: the lease store or a candidate. */
+    /** Creates the kernel that the given node runs: the lease store or a candidate. */
     @Override
     public List<Part<?>> parts(NodeId node) {
         return List.of(

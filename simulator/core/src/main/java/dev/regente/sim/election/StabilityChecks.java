@@ -28,7 +28,7 @@ import java.util.TreeMap;
  *   <li>{@code terms-bounded} (checked, like the following properties, only if messages arrive in time): the highest
  *       term grows with the number of disturbances (faults, restarts and application requests), not with time.
  *   <li>{@code leader-changes-bounded}: the same holds for the number of leader changes.
- *   <li>{@code undisturbed-lead} (level {@code leased}): once the time bound has passed without a disturbance,
+ *   <li>{@code undisturbed-lead} (level {@code leased}): once {@code boundNanos} has passed without a disturbance,
  *       leadership ends only by a transfer to a preferred leader that has returned.
  * </ul>
  */
@@ -62,7 +62,7 @@ public final class StabilityChecks implements Checker {
     private NodeId last;
 
     /**
-     * Creates the checks for one level.
+     * Creates the checks for one run.
      *
      * @param graceNanos how long after losing its links a node may still request votes
      * @param boundNanos the time without disturbances after which the election must be stable

@@ -116,7 +116,7 @@ public final class LiveRun {
     }
 
     /**
-     * Runs the scenario with these moves until {@code fromNanos}, and at least until the last move.
+     * Runs the scenario with the given moves until {@code fromNanos}, and at least until the last move.
      *
      * @param brief whether to omit the kernels' states from the trace, which helps in long runs and large clusters
      */
@@ -127,7 +127,10 @@ public final class LiveRun {
         }
     }
 
-    /** Opens a recorded run at its end. After a change it continues with the scenario's seed. */
+    /**
+     * Opens a recorded run at its last event. If the user changes the run, random choices beyond the recording are
+     * drawn from the scenario's seed.
+     */
     public static LiveRun of(RunFile file, boolean brief) {
         Scenario scenario = file.scenario();
         LiveRun run = new LiveRun(
@@ -158,8 +161,8 @@ public final class LiveRun {
     }
 
     /**
-     * Prepares for going back to this event quickly, by advancing a second execution towards it by at most {@code most}
-     * events. Does not change the current execution.
+     * Prepares for going back to the given event quickly, by advancing a second execution towards it by at most
+     * {@code most} events. Does not change the current execution.
      */
     public void prepareReturn(long event, long most) {
         Point point = pointAfter(event);
@@ -236,7 +239,7 @@ public final class LiveRun {
         }
     }
 
-    /** Goes back to the moment after this event. Keeps what the user did before it, and discards the rest. */
+    /** Goes back to the moment after the given event. Keeps what the user did before it, and discards the rest. */
     public void branch(long event) {
         if (event < 0 || event >= simulation().events()) {
             throw new IllegalArgumentException("there is no event " + event + "; the run has had "
@@ -256,7 +259,8 @@ public final class LiveRun {
 
     /**
      * Returns the result of the run; null if the run has not ended, or was cut off by the event limit. For a large
-     * cluster with a brief trace, only the {@link #recording} has a fingerprint.
+     * cluster whose trace omits states, the result has no fingerprint (the hash of the run); {@link #recording}
+     * computes one.
      */
     public ScenarioRun.Outcome outcome() {
         if (firstViolation() == null && (!isOver() || simulation().events() >= maxEvents)) {
@@ -293,13 +297,17 @@ public final class LiveRun {
         return execution.lines + endLine();
     }
 
-    /** Returns the lines of the events so far; lines are only added until the run restarts. */
+    /**
+     * Returns the lines of the events so far; existing lines stay unchanged unless the run goes back to an earlier
+     * event.
+     */
     StringBuilder lines() {
         return execution.lines;
     }
 
     /**
-     * Returns how often the run went back to an earlier event. After that, trace lines already sent may be out of date.
+     * Returns how often the run went back to an earlier event. When this number changes, trace lines that a caller has
+     * already read may be out of date.
      */
     int restarts() {
         return restarts;

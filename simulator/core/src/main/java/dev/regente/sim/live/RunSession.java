@@ -56,12 +56,15 @@ public final class RunSession {
 
     /** Stores the runs that the user saves. */
     public interface RunStore {
-        /** Stores the run, adds its location to the answer for the page, and returns a file name. */
+        /**
+         * Stores the run, adds its location to {@code answer}, the JSON response for the web page, and returns a file
+         * name.
+         */
         String save(RunFile run, JsonLine answer);
     }
 
     /**
-     * Creates a session for this run.
+     * Creates a session for the given run.
      *
      * @param run the initial run, or null if the first call will be {@link #open}
      */
@@ -120,13 +123,14 @@ public final class RunSession {
      *   <li>{@code do}, {@code what}, {@code other}: the action and its arguments
      *   <li>{@code all}: a list of actions instead, which are undone as one step
      *   <li>{@code version}: if present, the action is applied only if the run still has this version
-     *   <li>{@code have}: the length of the trace that the page has. The answer's {@code trace} replaces everything
+     *   <li>{@code have}: the length of the trace that the page has. The response's {@code trace} replaces everything
      *       after the first {@code from} characters
      *   <li>{@code waiting}: false to omit the list of waiting events, which is slow in a large cluster
      * </ul>
      *
-     * <p>The action {@code prepare} changes nothing, but makes a later {@code branch} near that event fast. The action
-     * {@code exercise} does not use the open run; see {@link Exercise#answer}.
+     * <p>The action {@code prepare} changes nothing, but speeds up a later {@code branch}, which goes back to an
+     * earlier event, near the event {@code what}. The action {@code exercise} does not use the open run; see
+     * {@link Exercise#answer}.
      */
     public String act(String json) {
         YamlTree ask = request(json);

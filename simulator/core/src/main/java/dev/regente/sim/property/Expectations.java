@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Checks the {@code expect} section of a scenario, after every event and at the times that it names. */
+/**
+ * Checks the {@code expect} section of a scenario, both after every event and at the specific times that the section
+ * names.
+ */
 public final class Expectations implements Checker {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -26,7 +29,7 @@ public final class Expectations implements Checker {
      */
     public record Result(String text, boolean held) {}
 
-    /** An expectation and its result, if that is decided. */
+    /** An expectation and its result, which is null while the outcome is undecided. */
     private abstract static class Expectation {
         final String text;
         Boolean held;
@@ -192,7 +195,10 @@ public final class Expectations implements Checker {
         }
     }
 
-    /** An expectation whose time limit restarts after each fault: a later fault cancels what was reached before. */
+    /**
+     * An expectation whose time limit restarts after each fault: even if the condition has already come true, it must
+     * come true again after a later fault.
+     */
     private final class Eventually extends Expectation {
         private final Expect.Eventually goal;
         private long reachedAfter = NEVER;

@@ -29,7 +29,7 @@ public final class FailoverMetrics implements Checker {
     private boolean namesSuspects;
 
     private long elections;
-    /** The leader after the last event that published notices. */
+    /** The leader as of the last event in which a node published an election notice. */
     private NodeId leader;
 
     /**

@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notices that the
- * {@code election} kernels publish, so it works with every algorithm. It must observe each event before all other
- * checkers.
+ * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notices, such as
+ * {@code Elected}, that each node's election kernel (its protocol state machine) publishes, so it works with every
+ * algorithm. It must observe each event before all other checkers.
  */
 public final class LeaderView implements Checker {
     /** The name of the kernel that runs the election on each node. */
@@ -48,7 +48,10 @@ public final class LeaderView implements Checker {
     private Double electedAtMillis;
     private Double agreedAtMillis;
     private long reportFromNanos;
-    /** The leader on which all nodes agreed during the warm-up; null once that agreement has ended. */
+    /**
+     * The leader on which all nodes agreed during the warm-up, the initial period that the report ignores; null once
+     * that agreement has ended.
+     */
     private NodeId agreedBefore;
 
     /** Creates the view of a run that begins without a leader. */
@@ -64,7 +67,7 @@ public final class LeaderView implements Checker {
         this.initialLeader = initialLeader;
     }
 
-    /** Leaves elections and agreements before this moment out of the report. */
+    /** Leaves elections and agreements before the given moment out of the report. */
     public void reportFrom(long nanos) {
         reportFromNanos = nanos;
     }
@@ -163,13 +166,13 @@ public final class LeaderView implements Checker {
         }
     }
 
-    /** Returns the leader that this running node follows; null for none. */
+    /** Returns the leader that the given running node follows; null for none. */
     public NodeId follows(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? null : view.leader;
     }
 
-    /** Returns whether this node, running or paused, currently considers itself the leader by its own clock. */
+    /** Returns whether the given node, running or paused, currently considers itself the leader by its own clock. */
     public boolean leads(NodeId node, World world) {
         PublishedView view = views.get(node);
         return view != null
@@ -177,7 +180,7 @@ public final class LeaderView implements Checker {
                 && (view.untilNanos == NO_END || world.localNanos(node, world.now()) < view.untilNanos);
     }
 
-    /** Returns whether this node leads without having published an end of its lease. */
+    /** Returns whether {@code node} is the leader and has published no expiry time for its lease. */
     boolean leadsWithoutEnd(NodeId node) {
         return leadsUntilLocal(node) == NO_END;
     }
@@ -188,15 +191,17 @@ public final class LeaderView implements Checker {
         return view == null || !view.elected ? Long.MIN_VALUE : view.untilNanos;
     }
 
-    /** Returns the token under which this node leads or led last; 0 if it has none. */
+    /**
+     * Returns the fencing token of the current or most recent leadership of {@code node}; 0 if the node has no token.
+     */
     public long token(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? 0 : view.token;
     }
 
     /**
-     * Returns the number of the last election that this node won, counting all elections of the run from 1; 0 if it
-     * never led.
+     * Returns the number of the last election that the given node won, counting all elections of the run from 1; 0 if
+     * it never led.
      */
     public int leadNumber(NodeId node) {
         PublishedView view = views.get(node);

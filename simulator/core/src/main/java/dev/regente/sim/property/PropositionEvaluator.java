@@ -32,7 +32,7 @@ public final class PropositionEvaluator implements Checker {
     private long staleAccepted;
     private long staleRefused;
 
-    /** Creates an evaluator that reads the leaders from this view. */
+    /** Creates an evaluator that reads the leaders from the given view. */
     public PropositionEvaluator(LeaderView view) {
         this.view = view;
     }
@@ -46,7 +46,7 @@ public final class PropositionEvaluator implements Checker {
         }
     }
 
-    /** Records that a checker has found a violation of this property. */
+    /** Records that a checker has found a violation of the given property. */
     public void noteBroken(String property) {
         broken.add(property);
     }

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Checks the liveness property {@code agreed-leader} (guarantee L1): within a time bound after the last fault, all
- * running nodes agree on one leader. Nothing is required if no majority is running, if a link between two running nodes
- * stays cut, or if the run ends before the bound has passed.
+ * Checks the liveness property {@code agreed-leader} (guarantee L1 in {@code docs/concepts/guarantees.md}): within a
+ * time bound after the last fault, all running nodes agree on one leader. Nothing is required if no majority is
+ * running, if a link between two running nodes stays cut, or if the run ends before the bound has passed.
  */
 final class AgreedLeaderCheck implements Checker {
     private final LeaderView view;

@@ -31,7 +31,7 @@ final class FaultEffects {
     private int healCount;
 
     /**
-     * Creates the effects for one run.
+     * Creates an instance for one run.
      *
      * @param onLaterEnd a callback that receives the time of each message that a fault affects, because that time is
      *     not known in advance and may postpone the end of the last fault
@@ -223,7 +223,7 @@ final class FaultEffects {
         });
     }
 
-    /** Schedules an action after this delay. A delay of zero means "never", as for a fault without a duration. */
+    /** Schedules an action after the given delay. A delay of zero means "never", as for a fault without a duration. */
     void scheduleAfter(long nanos, Runnable action) {
         if (nanos > 0) {
             simulation.at(simulation.now() + nanos, s -> action.run());

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Tracks the nodes whose disks were wiped or restored from a backup, and marks the assumptions about durability that
- * this breaks.
+ * Tracks the nodes whose disks were wiped or restored from a backup, and records which of the algorithm's assumptions
+ * about durable storage these losses break.
  */
 final class LostDiskTracker {
 
@@ -49,14 +49,14 @@ final class LostDiskTracker {
         }
     }
 
-    /** Records that the disks of these nodes are wiped. Running nodes keep their disks. */
+    /** Records that the disks of the given nodes are wiped. Running nodes keep their disks. */
     void recordWipe(List<NodeId> nodes, World world) {
         assumptions.markBroken(Assumption.NO_DISK_LOSS, "a disk was lost");
         nodes.stream().filter(node -> !world.isUp(node)).forEach(node -> losses.put(node, Loss.EMPTY));
         checkVoterDisks(nodes, world);
     }
 
-    /** Records that the disks of these nodes are restored from older copies. */
+    /** Records that the disks of the given nodes are restored from older copies. */
     void recordRestore(List<NodeId> nodes, World world) {
         assumptions.markBroken(Assumption.NO_DISK_LOSS, "a disk was restored from an older copy");
         for (NodeId node : nodes) {

@@ -64,7 +64,7 @@ final class MessageFaults implements Interceptor {
         return verdict;
     }
 
-    /** Activates this fault now. */
+    /** Activates the given fault now. */
     void match(Fault.Match match) {
         int number = ++lastNumber;
         Verdict verdict =
@@ -79,7 +79,7 @@ final class MessageFaults implements Interceptor {
         add(new Rule(number, match.messages(), match.nth(), verdict, until));
     }
 
-    /** Ends every {@code hold} fault with exactly this pattern, and delivers the held messages. */
+    /** Ends every {@code hold} fault with exactly the given pattern, and delivers the held messages. */
     void release(MessagePattern messages) {
         List<Rule> holds = rules.stream()
                 .filter(rule -> rule.verdict.action() == Action.HOLD && rule.messages.equals(messages))
@@ -87,13 +87,13 @@ final class MessageFaults implements Interceptor {
         holds.forEach(this::end);
     }
 
-    /** Holds all messages of these links back until the returned action runs. */
+    /** Holds all messages of the given links back until the returned action runs. */
     Runnable clog(LinkPattern links) {
         int number = ++lastNumber;
         return activate(new Rule(number, new MessagePattern(null, links), 0, Verdict.hold(number), Long.MAX_VALUE));
     }
 
-    /** Delays all messages of these links until the returned action runs. */
+    /** Delays all messages of the given links until the returned action runs. */
     Runnable slow(LinkPattern links, long byNanos) {
         return activate(
                 new Rule(++lastNumber, new MessagePattern(null, links), 0, Verdict.delay(byNanos), Long.MAX_VALUE));

@@ -144,7 +144,10 @@ final class RandomFaults {
         }
     }
 
-    /** Creates a fault that hits all messages from and to one random node, for a while. */
+    /**
+     * Creates a fault that applies {@code action} to all messages from and to one random node, for {@code lasting}
+     * nanoseconds.
+     */
     private Fault messages(Fault.Action action, long lasting) {
         MessagePattern all = new MessagePattern(null, LinkPattern.ofNode(anyNode()));
         return new Fault.Match(now(), all, 0, action, 0, lasting);

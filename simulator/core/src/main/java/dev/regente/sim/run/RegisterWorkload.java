@@ -18,19 +18,19 @@ import java.util.TreeMap;
  * Simulates the workload {@code register}, which shows whether fencing stops writes from a deposed leader. Clients
  * write to a shared register through a node that believes it is the leader. The node checks that it leads, works for a
  * moment, and then writes; a pause in between delays the write, a crash loses it. With fencing, the register compares
- * the token of the write with the largest one seen and refuses a smaller one. With an algorithm without tokens it
- * accepts all writes.
+ * the token of the write with the largest one seen and refuses a smaller one. If the election algorithm has no fencing
+ * tokens, the register accepts all writes.
  *
  * <p>A write is stale if the register has accepted a write from a leader that was elected later. Clients reach every
- * node, whatever the links between the nodes do; if several nodes lead, each client draws one of them.
+ * node, whatever the links between the nodes do; if several nodes lead, each client picks one of them at random.
  */
 final class RegisterWorkload implements Checker {
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
 
     /**
-     * A current leader: when its leadership ends unless another event changes it, and whether its writes would be
-     * accepted.
+     * A current leader: when its leadership ends unless another event changes it, and whether the register would accept
+     * its writes.
      */
     private record Lead(long untilNanos, boolean writable) {}
 
@@ -146,8 +146,8 @@ final class RegisterWorkload implements Checker {
     }
 
     /**
-     * Adds the time since the last event, or since the end of the warm-up, to the totals. Between events, leadership
-     * can end only because a lease expires.
+     * Adds the time since the last event, or since the end of the warm-up, to the total times of availability and of
+     * split brain. Between events, leadership can end only because a lease expires.
      */
     private void updateTotals(World world) {
         long now = world.now();

@@ -85,7 +85,7 @@ public record RunFile(
         return System.getProperty("regente.version");
     }
 
-    /** Creates the file of an automatic run without a trail. */
+    /** Creates the recording of a run without manual steps and without intermediate hashes. */
     public RunFile(Scenario scenario, Choices.Recording choices, Fingerprint fingerprint, String violation) {
         this(scenario, choices, fingerprint, violation, RunTrail.NONE, thisProgram(), thisJava(), List.of());
     }
@@ -99,7 +99,7 @@ public record RunFile(
     /**
      * Throws if the run has manual steps, for operations that cannot preserve them.
      *
-     * @param work the name of the operation, for the error message
+     * @param work the name of the attempted operation, for the error message
      */
     public void requireNoMoves(String work) {
         if (!moves.isEmpty()) {
@@ -107,7 +107,7 @@ public record RunFile(
         }
     }
 
-    /** Returns a copy with these manual steps. */
+    /** Returns a copy with the given manual steps. */
     public RunFile withMoves(List<Move> done) {
         return new RunFile(scenario, choices, fingerprint, violation, trail, program, jdk, done);
     }

@@ -13,13 +13,13 @@ import java.util.Optional;
 /**
  * Intermediate hashes of a recorded run, used to locate where and how a replay diverges from the recording.
  *
- * @param apart a separate fingerprint for each kind of input (times, nodes and so on), in the order of
- *     {@link Fingerprint#INGREDIENTS}; empty if not recorded
+ * @param apart a separate fingerprint (hash) of each aspect of the run's events (their times, their nodes and so on),
+ *     in the order of {@link Fingerprint#INGREDIENTS}; empty if not recorded
  * @param every the number of events between two hashes
  * @param hashes the run's fingerprint after each interval; the last one is taken after the last event
  */
 public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes) {
-    /** An empty trail. */
+    /** The value for a run that was recorded without intermediate hashes. */
     public static final RunTrail NONE = new RunTrail(List.of(), 1, List.of());
 
     private static final int MAX_HASHES = 512;
@@ -32,7 +32,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
         hashes = List.copyOf(hashes);
     }
 
-    /** Records the trail of a run. */
+    /** Collects the intermediate hashes of a run. */
     public static final class Recorder implements Checker {
         private Simulation simulation;
         private int[] hashes = new int[256];
@@ -52,7 +52,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
             hashes[size++] = (int) simulation.fingerprint().low();
         }
 
-        /** Builds the trail. Call this after the run has ended. */
+        /** Returns the collected hashes. Call this method after the run has ended. */
         public RunTrail trail() {
             int every = Math.max(1, (size + MAX_HASHES - 1) / MAX_HASHES);
             List<Integer> kept = new ArrayList<>();
@@ -62,7 +62,10 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
             return new RunTrail(simulation.apart(), every, kept);
         }
 
-        /** Describes the first event that differs from the recorded trail, as exactly as the trail allows. */
+        /**
+         * Describes the first event at which this run differs from {@code recorded}, as exactly as the interval between
+         * the recorded hashes allows.
+         */
         public Optional<String> firstDifference(RunTrail recorded) {
             for (int i = 0; i < recorded.hashes().size(); i++) {
                 int from = i * recorded.every();
@@ -82,8 +85,8 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
     }
 
     /**
-     * Describes in one sentence which kinds of input (times, nodes and so on) differ between the two runs. The result
-     * is empty if either trail lacks the separate fingerprints.
+     * Describes in one sentence which aspects of the events (times, nodes and so on) differ between this recording and
+     * the run {@code now}. The result is empty if either run lacks the separate fingerprints.
      */
     public Optional<String> ingredients(RunTrail now) {
         if (apart.isEmpty() || now.apart.isEmpty()) {

@@ -41,7 +41,7 @@ public final class ScenarioRun {
         this(SystemUnderTest.named(scenario.system()), scenario);
     }
 
-    /** Creates a runner with this system. */
+    /** Creates a runner with the given system. */
     public ScenarioRun(SystemUnderTest system, Scenario scenario) {
         this.system = system;
         this.scenario = scenario.arranged();
@@ -54,7 +54,7 @@ public final class ScenarioRun {
     /**
      * The result of a run.
      *
-     * @param report the figures that the system adds
+     * @param report the measurements of the run, such as the final leader and the time to elect it
      * @param purposes the purpose of each message type
      * @param missedFaults the faults of the scenario that did not happen; none if a violation ended the run early
      */
@@ -106,7 +106,7 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs with these choices.
+     * Runs with the given choices.
      *
      * @param trace receives a line for each event
      */
@@ -115,18 +115,18 @@ public final class ScenarioRun {
         return run(choices, List.of(new Trace(line -> trace.accept(labels.text(line)))));
     }
 
-    /** Runs with these choices and no trace. */
+    /** Runs with the given choices and no trace. */
     public Outcome run(Choices choices) {
         return run(choices, List.of());
     }
 
-    /** Runs with these choices and with more checkers, which are called after all others. */
+    /** Runs with the given choices and with more checkers, which are called after all others. */
     public Outcome run(Choices choices, List<? extends Checker> more) {
         return run(choices, more, Long.MAX_VALUE);
     }
 
     /**
-     * Runs with these choices.
+     * Runs with the given choices.
      *
      * @param more additional checkers, which are called after all others
      * @param mostEvents the event limit; a run with more events ends with the violation {@code event-limit}
@@ -135,7 +135,7 @@ public final class ScenarioRun {
         return run(new PreparedRun(choices, true), List.of(), more, mostEvents);
     }
 
-    /** Runs with these choices and manual steps, in this order. */
+    /** Runs with the given choices and manual steps, in this order. */
     public Outcome run(Choices choices, List<Move> moves, List<? extends Checker> more) {
         return run(new PreparedRun(choices, true), moves, more, Long.MAX_VALUE);
     }
@@ -198,8 +198,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs with these choices and returns the random faults that were drawn, each with a fixed time, so that they can
-     * be put into a scenario.
+     * Runs with the given choices and returns the random faults that were drawn, each with a fixed time, so that they
+     * can be put into a scenario.
      */
     public List<Fault> randomFaults(Choices choices) {
         PreparedRun run = new PreparedRun(choices, true);

@@ -65,7 +65,7 @@ final class ScheduledFaults implements Checker {
         return List.copyOf(randomFaults);
     }
 
-    /** Returns the faults that did not happen in a run that ended at this moment. */
+    /** Returns the faults that did not happen in a run that ended at the given moment. */
     List<MissedFault> findMissedFaults(long endNanos) {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {

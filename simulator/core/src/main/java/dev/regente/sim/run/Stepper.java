@@ -33,7 +33,7 @@ public final class Stepper {
     private List<Violation> newViolations = List.of();
     private boolean isOver;
 
-    /** Sets up a run of this scenario, with the system that it names. */
+    /** Sets up a run of the given scenario, with the system that it names. */
     public Stepper(Scenario scenario, Choices choices) {
         ScenarioRun.Begun begun = new ScenarioRun(scenario).begin(choices, true);
         simulation = begun.simulation();
@@ -99,17 +99,20 @@ public final class Stepper {
         return violations == 0 && expectations().stream().allMatch(Expectations.Result::held);
     }
 
-    /** Returns the violations and then the findings of the last event; usually empty. */
+    /**
+     * Returns the violations found at the last event, followed by its findings (violations that do not fail the run);
+     * usually empty.
+     */
     public List<Violation> broken() {
         return newViolations;
     }
 
-    /** Returns whether a node was elected at this event. */
+    /** Returns whether a node was elected in the last event. */
     public boolean elects() {
         return !isOver && last().notices().stream().anyMatch(notice -> notice instanceof ElectionNotice.Elected);
     }
 
-    /** Returns whether a node began to lead or to follow in this term at this event. */
+    /** Returns whether a node began to lead or to follow a leader of {@code term} in the last event. */
     public boolean reaches(long term) {
         return !isOver
                 && last().notices().stream()
@@ -118,7 +121,7 @@ public final class Stepper {
                                 || (notice instanceof ElectionNotice.LeaderChanged changed && changed.term() == term));
     }
 
-    /** Returns the source of the choices. */
+    /** Returns the source of the run's random choices. */
     public Choices choices() {
         return simulation.choices();
     }

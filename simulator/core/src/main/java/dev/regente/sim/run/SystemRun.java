@@ -19,7 +19,7 @@ import java.util.Set;
  */
 public interface SystemRun {
 
-    /** Returns the program on the nodes. */
+    /** Returns the program that the simulated nodes run. */
     Program program();
 
     /** Returns the checkers, called after every event in this order. */
@@ -44,7 +44,8 @@ public interface SystemRun {
 
     /**
      * Schedules the scenario's clients, with {@code simulation.at(...)} and {@code simulation.ask(...)}; an action may
-     * schedule the next. Draws only from {@code simulation.choices()}, under labels that begin with {@code workload/}.
+     * schedule the next. Implementations must take random numbers only from {@code simulation.choices()}, under labels
+     * that begin with {@code workload/}.
      */
     default void workload(Simulation simulation) {}
 
@@ -94,14 +95,14 @@ public interface SystemRun {
         return world.nodes();
     }
 
-    /** Returns whether this node was the only voter before a change of the members. */
+    /** Returns whether the given node was the only voter before a change of the members. */
     default boolean wasOnlyVoter(NodeId node) {
         return false;
     }
 
     /**
-     * Returns whether this running node, whose disk was lost or restored, has learnt from its peers what it needs to
-     * vote.
+     * Returns whether the given running node, whose disk was lost or restored, has learnt from its peers what it needs
+     * to vote.
      */
     default boolean hasRegainedVote(NodeId node, World world) {
         return true;
@@ -113,7 +114,7 @@ public interface SystemRun {
      */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
 
-    /** Deletes the lease record that this node keeps. */
+    /** Deletes the lease record that the given node keeps. */
     default void deleteRecord(Simulation simulation, NodeId node) {
         throw new ScenarioException(
                 "delete-record cannot be applied to " + node
@@ -144,7 +145,8 @@ public interface SystemRun {
     }
 
     /**
-     * Returns whether the explanation of a violation only counts the messages of this type, instead of describing each.
+     * Returns whether the explanation of a violation only counts the messages of the given type, instead of describing
+     * each.
      */
     default boolean isRoutine(String messageType) {
         return purpose(messageType) == Purpose.LIVENESS;

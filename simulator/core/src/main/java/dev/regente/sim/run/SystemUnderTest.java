@@ -27,8 +27,8 @@ public interface SystemUnderTest {
     SystemRun open(Scenario scenario);
 
     /**
-     * Returns whether this cluster supports node ids from 0. That requires that node ids in its messages and states can
-     * be recognized, so that they can be relabelled for display.
+     * Returns whether the nodes of {@code cluster} may be numbered from 0. Internally ids start at 1, so the simulator
+     * must be able to recognize the ids in messages and states and convert them for display.
      */
     default boolean countsFromZero(Scenario.Cluster cluster) {
         return false;
@@ -42,7 +42,7 @@ public interface SystemUnderTest {
         return List.copyOf(found);
     }
 
-    /** Returns the system with this name. */
+    /** Returns the system with the given name. */
     static SystemUnderTest named(String name) {
         List<SystemUnderTest> all = all();
         return all.stream()

@@ -2,7 +2,10 @@ package dev.regente.sim.run;
 
 import java.util.List;
 
-/** Reads the lines of a recorded run or of a counterexample, one after the other. Each error names its line. */
+/**
+ * Reads the lines of a recorded run or of a counterexample, one after the other. Each error message includes the line
+ * number.
+ */
 public final class TextLines {
     private final List<String> lines;
     private int next;
@@ -12,7 +15,7 @@ public final class TextLines {
         this.lines = List.copyOf(lines);
     }
 
-    /** Returns whether the next line begins with this key. */
+    /** Returns whether the next line begins with the given key. */
     public boolean follows(String key) {
         return next < lines.size() && (lines.get(next) + " ").startsWith(key + " ");
     }

@@ -4,8 +4,8 @@ import java.util.Locale;
 
 /**
  * An assumption about the environment that an algorithm needs in order to guarantee a property. A run records when each
- * assumption is first broken. From then on, a violation of a property that needs it is reported as a finding and does
- * not fail the run.
+ * assumption is first broken. From then on, a violation of a property that depends on the broken assumption is still
+ * reported but does not fail the run.
  */
 public enum Assumption {
     /** No process crashes. */
@@ -29,7 +29,10 @@ public enum Assumption {
     FIFO,
     /** Message delays are bounded and processes never pause, so that silence for the timeout means a crash. */
     SYNCHRONY,
-    /** Links and disks are as quick as the guarantee L1 requires, except for one message or write in a hundred. */
+    /**
+     * Links and disks are fast enough for a leader to be elected within the configured timeouts (liveness guarantee
+     * L1), except for one message or write in a hundred.
+     */
     ANSWERS_IN_TIME,
     /** No fault targets individual messages, or clogs or slows a link. */
     NO_MESSAGE_FAULTS,
@@ -37,7 +40,7 @@ public enum Assumption {
     CLOCK_BOUND,
     /** Every process runs under the id of its own node. */
     OWN_IDENTITY,
-    /** The failure detector suspects no running process, and no connection to one closes. */
+    /** The failure detector suspects no running process, and no connection to a running process closes. */
     ACCURATE_DETECTOR,
     /** At most one node starts an election. */
     ONE_STARTER,

@@ -115,7 +115,7 @@ record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? 
         });
     }
 
-    /** Returns the JSON Schema of a block with these keys. A key that is listed twice accepts either format. */
+    /** Returns the JSON Schema of a block with the given keys. A key that is listed twice accepts either format. */
     static String schema(List<? extends KeyFormat<?, ?>> keys) {
         SortedMap<String, String> schemas = new TreeMap<>();
         keys.forEach(key -> schemas.merge(key.name(), key.schema(), ValueFormat::anyOf));

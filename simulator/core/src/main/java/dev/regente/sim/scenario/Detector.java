@@ -26,7 +26,7 @@ public record Detector(Kind kind, long accurateFromNanos) {
     /** The perfect failure detector. */
     public static final Detector PERFECT = new Detector(Kind.PERFECT, 0);
 
-    /** Returns a failure detector that is perfect from this moment on. */
+    /** Returns a failure detector that is perfect from the given moment on. */
     public static Detector eventuallyPerfect(long fromNanos) {
         return new Detector(Kind.EVENTUALLY_PERFECT, fromNanos);
     }

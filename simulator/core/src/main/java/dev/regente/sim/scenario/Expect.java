@@ -10,7 +10,7 @@ import java.util.TreeMap;
  * The {@code expect} section of a scenario: what must hold during a run.
  *
  * @param goals the goals that apply at every safety level
- * @param byLevel more goals, by safety level
+ * @param byLevel additional goals that apply only at one safety level, keyed by the level's name
  */
 public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     /** No expectations. */
@@ -46,7 +46,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
             holdsAt = List.copyOf(holdsAt);
         }
 
-        /** Joins these goals with others. */
+        /** Returns these goals together with {@code others}. */
         Goals and(Goals others) {
             return new Goals(
                     joined(always, others.always),
@@ -79,7 +79,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
     }
 
-    /** A proposition that must become true within this time after the last fault. */
+    /** A proposition that must become true within {@code withinNanos} after the last fault. */
     public record Eventually(Proposition what, long withinNanos) {
         @Override
         public String toString() {
@@ -87,7 +87,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
     }
 
-    /** Whenever {@code from} becomes true, {@code to} becomes true within this time. */
+    /** Whenever {@code from} becomes true, {@code to} must become true within {@code withinNanos}. */
     public record LeadsTo(Proposition from, Proposition to, long withinNanos) {
         @Override
         public String toString() {
@@ -96,7 +96,8 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     }
 
     /**
-     * Requires that at this time the given node is the only leader, or that there is no leader if {@code node} is null.
+     * Requires that at the time {@code atNanos}, {@code node} is the only leader, or that there is no leader if
+     * {@code node} is null.
      */
     public record LeaderAt(long atNanos, NodeId node) {
         @Override
@@ -105,7 +106,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
     }
 
-    /** A proposition that must be true at this moment. */
+    /** A proposition that must be true at the time {@code atNanos}. */
     public record HoldsAt(long atNanos, Proposition what) {
         @Override
         public String toString() {
@@ -118,7 +119,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         byLevel = new TreeMap<>(byLevel);
     }
 
-    /** Returns all goals for this safety level. */
+    /** Returns all goals for the given safety level. */
     public Goals at(String safety) {
         return goals.and(byLevel.getOrDefault(safety, Goals.NONE));
     }

@@ -278,8 +278,8 @@ public sealed interface Fault {
     }
 
     /**
-     * A fault at a random time within a range. A fixed time would always fall on the same point of the heartbeat
-     * interval.
+     * A fault at a random time within a range. Unlike a fixed time, this lets different runs hit different points of
+     * the heartbeat interval.
      *
      * @param then the fault to apply; its own time is 0
      */

@@ -289,7 +289,7 @@ final class FaultFormat {
         return KeyFormat.optional("silent", ValueFormats.YES_OR_NO, false, get);
     }
 
-    /** Returns whether the numbers in the value of this key are node ids. */
+    /** Returns whether the numbers in the value of the given key are node ids. */
     static boolean namesNodes(String key) {
         boolean isKind = KINDS.stream().anyMatch(kind -> kind.name().equals(key));
         return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));

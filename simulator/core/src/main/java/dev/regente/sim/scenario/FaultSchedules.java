@@ -25,8 +25,8 @@ public final class FaultSchedules {
      * @param wipes whether disks may be lost (with their identities)
      * @param diskFailures whether fsync may fail
      * @param swarm whether each schedule uses a random subset of all kinds of faults (swarm testing). If false, it uses
-     *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, which keeps
-     *     the schedules of old seeds unchanged
+     *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, so that a
+     *     seed gives the same schedule as in earlier releases
      * @param returns whether disks may be restored from older copies; this applies only in swarm mode
      */
     public record Limits(
@@ -75,9 +75,9 @@ public final class FaultSchedules {
     }
 
     /**
-     * Draws a schedule for these nodes. In swarm mode, clocks may also exceed their drift bound, individual messages
-     * may be tampered with, and processes may start under wrong ids. Checks must then consult the broken assumptions to
-     * know which properties still hold.
+     * Draws a schedule for the given nodes. In swarm mode, clocks may also exceed their drift bound, individual
+     * messages may be tampered with, and processes may start under wrong ids. Such faults break assumptions of the
+     * algorithm, so checkers must then take into account which properties are still guaranteed.
      */
     public static List<Fault> draw(List<NodeId> nodes, Limits limits, Choices choices) {
         Choices.Stream draw = choices.stream("schedule");

@@ -46,7 +46,10 @@ record KeyFormat<B, T>(
         return new KeyFormat<>(name, form, get, null, Presence.REQUIRED);
     }
 
-    /** Returns the same key for an enclosing object; {@code part} extracts this key's object from it. */
+    /**
+     * Returns the same key for an enclosing object; {@code part} extracts the object that holds this key from the
+     * enclosing object.
+     */
     <A> KeyFormat<A, T> nestedIn(Function<A, B> part) {
         return new KeyFormat<>(name, form, part.andThen(get), defaultValue, presence);
     }

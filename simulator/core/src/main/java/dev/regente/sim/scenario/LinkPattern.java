@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A pattern for links: one-way {@code 3->4}, {@code any->5}, {@code 5->any}, or both directions {@code 3--4},
- * {@code any--5}.
+ * A pattern that selects network links between simulated nodes: one-way {@code 3->4}, {@code any->5}, {@code 5->any},
+ * or both directions {@code 3--4}, {@code any--5}.
  *
  * @param from the sending node, or null for any node
  * @param to the receiving node, or null for any node
@@ -19,13 +19,14 @@ import java.util.stream.Stream;
 public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9}|any)\\s*(->|--)\\s*([0-9]{1,9}|any)");
 
-    /** Returns a pattern that matches all links of this node. */
+    /** Returns a pattern that matches all links of the given node. */
     public static LinkPattern ofNode(NodeId node) {
         return new LinkPattern(null, node, true);
     }
 
     /**
-     * Picks a random link between two of these nodes. If there is only one node, the pattern matches all of its links.
+     * Returns a pattern for a random link between two of {@code nodes}. If there is only one node, the pattern matches
+     * all links of that node.
      */
     public static LinkPattern draw(List<NodeId> nodes, boolean bothWays, Choices.Stream choices) {
         NodeId from = nodes.get(choices.choose(nodes.size()));
@@ -53,7 +54,7 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return text.equals("any") ? null : NodeId.of(Integer.parseInt(text));
     }
 
-    /** Returns whether the pattern matches this direction of a link. */
+    /** Returns whether the pattern matches the link from {@code sender} to {@code receiver}. */
     public boolean matches(NodeId sender, NodeId receiver) {
         return matchesOneWay(sender, receiver) || (bothWays && matchesOneWay(receiver, sender));
     }

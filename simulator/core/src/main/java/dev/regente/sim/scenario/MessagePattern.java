@@ -5,7 +5,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A pattern for messages: {@code COORDINATOR 5->2}, {@code COORDINATOR} on any link, {@code any 5->2} of any type.
+ * A pattern that selects simulated messages by type and link: {@code COORDINATOR 5->2}, {@code COORDINATOR} on any
+ * link, {@code any 5->2} of any type.
  *
  * @param type the name of the message type, as in traces; null for any type
  */
@@ -24,7 +25,7 @@ public record MessagePattern(String type, LinkPattern links) {
         return new MessagePattern(type, matcher.group(2) == null ? EVERYWHERE : LinkPattern.parse(matcher.group(2)));
     }
 
-    /** Returns whether the pattern matches this message. */
+    /** Returns whether the pattern matches the given message. */
     public boolean matches(NodeId from, NodeId to, String messageType) {
         return (type == null || type.equalsIgnoreCase(messageType)) && links.matches(from, to);
     }

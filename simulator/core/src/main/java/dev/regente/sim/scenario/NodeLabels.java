@@ -45,7 +45,7 @@ public record NodeLabels(int shift) {
         return node.number() - shift;
     }
 
-    /** Returns the node with this label. */
+    /** Returns the node with the given label. */
     public NodeId node(int label) {
         return NodeId.of(label + shift);
     }

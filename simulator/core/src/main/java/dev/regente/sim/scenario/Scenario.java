@@ -281,17 +281,17 @@ public record Scenario(
             return copy("ids", ids(n), "down", List.of(), "starters", Starters.AS_IT_COMES, "initial-leader", null);
         }
 
-        /** Returns a copy with these ids. If {@code shuffle} is true, the seed determines their order. */
+        /** Returns a copy with the given ids. If {@code shuffle} is true, the seed determines their order. */
         Cluster withIds(List<NodeId> others, boolean shuffle) {
             return copy("ids", others, "shuffle", shuffle);
         }
 
-        /** Returns a copy with this algorithm and safety level. */
+        /** Returns a copy with the given algorithm and safety level. */
         public Cluster with(String otherAlgorithm, String otherSafety) {
             return copy("algorithm", otherAlgorithm, "safety", otherSafety);
         }
 
-        /** Returns a copy with this heartbeat interval, timeout and lease duration, in nanoseconds. */
+        /** Returns a copy with the given heartbeat interval, timeout and lease duration, in nanoseconds. */
         public Cluster withTimes(long heartbeat, long timeout, long lease) {
             return copy("heartbeat", heartbeat, "timeout", timeout, "lease", lease);
         }
@@ -301,7 +301,7 @@ public record Scenario(
             return copy("preemption", new Preemption(other, holdDown));
         }
 
-        /** Returns a copy in which these protocol rules are disabled. */
+        /** Returns a copy in which the given protocol rules are disabled. */
         public Cluster without(List<String> rules) {
             return copy("without", rules);
         }
@@ -362,13 +362,14 @@ public record Scenario(
             ids = List.copyOf(ids);
         }
 
-        /** Returns a value that makes exactly these nodes start an election. */
+        /** Returns a value that makes exactly the given nodes start an election. */
         public static Starters of(List<NodeId> ids) {
             return new Starters(true, false, ids);
         }
 
         /**
-         * Returns whether this node starts an election; {@code otherwise} if the scenario does not name the starters.
+         * Returns whether the given node starts an election; {@code otherwise} if the scenario does not name the
+         * starters.
          */
         public boolean starts(NodeId id, boolean otherwise) {
             return given ? all || ids.contains(id) : otherwise;
@@ -461,7 +462,7 @@ public record Scenario(
     }
 
     /**
-     * Returns whether one of the faults is of this kind, including faults that wait for a condition or happen at a
+     * Returns whether one of the faults is of the given kind, including faults that wait for a condition or happen at a
      * random time.
      */
     public boolean hasFault(Class<? extends Fault> kind) {
@@ -480,7 +481,7 @@ public record Scenario(
                 .orElse(cluster.ids());
     }
 
-    /** Returns a scenario of one minute without faults, with three nodes of this system. */
+    /** Returns a scenario of one minute without faults, with three nodes of the given system. */
     public static Scenario of(String name, String system) {
         return new Scenario(
                 name,

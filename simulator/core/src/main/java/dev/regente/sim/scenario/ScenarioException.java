@@ -6,7 +6,7 @@ import java.util.List;
 public class ScenarioException extends RuntimeException {
     private final List<String> path;
 
-    /** Creates an exception with this message. */
+    /** Creates an exception with the given message. */
     public ScenarioException(String message) {
         this(message, List.of());
     }

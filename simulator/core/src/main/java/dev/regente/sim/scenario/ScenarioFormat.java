@@ -173,7 +173,10 @@ public final class ScenarioFormat {
                 .collect(Collectors.joining());
     }
 
-    /** Reads a scenario. Every value of a sweep must give a valid scenario by itself. */
+    /**
+     * Reads a scenario. If the scenario has a parameter sweep, each swept value must give a valid scenario when it is
+     * applied alone.
+     */
     public static Scenario read(YamlTree root) {
         YamlTree cluster = root.get("cluster");
         if (cluster != null && cluster.has("nodes") && cluster.has("ids")) {

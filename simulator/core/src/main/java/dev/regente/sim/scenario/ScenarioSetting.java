@@ -1,7 +1,7 @@
 package dev.regente.sim.scenario;
 
 /**
- * An override of one value in a scenario, as given with {@code --set} or by a sweep.
+ * An override of one value in a scenario, as given with {@code --set} or by a parameter sweep.
  *
  * @param key a dotted path such as {@code cluster.safety} or {@code faults.0.at}; the last segment is enough if it is
  *     unique

@@ -1,8 +1,8 @@
 package dev.regente.sim.scenario;
 
 /**
- * Reads and writes a value in {@code cluster.settings}. The value is kept as text, for the kernel to convert: either a
- * scalar as written in the scenario, or a list of scalars on one line.
+ * Reads and writes a value in {@code cluster.settings}. The value is kept as text, for the simulated algorithm to
+ * convert: either a scalar as written in the scenario, or a list of scalars on one line.
  */
 final class SettingValueFormat {
     static final ValueFormat<String> FORM = new ValueFormat<>(

@@ -9,7 +9,7 @@ public final class SimilarWord {
 
     /**
      * Returns the known word with the smallest edit distance, if that distance is small. Otherwise returns a known word
-     * that starts with {@code word}, if any. In a tie, the first one wins.
+     * that starts with {@code word}, if any. In a tie, the earliest word in {@code known} is returned.
      */
     public static Optional<String> of(String word, List<String> known) {
         String nearest = null;

@@ -8,8 +8,8 @@ import java.util.Set;
 
 /**
  * Generates a fault schedule for swarm testing (Groce and others, "Swarm testing", ISSTA 2012): each schedule uses only
- * a random subset of the kinds of faults. Kinds that void many guarantees are included less often: faults of individual
- * messages, clocks beyond their drift bound, and a process under the id of another node.
+ * a random subset of the kinds of faults. Kinds that invalidate many of the election's guarantees are included less
+ * often: faults of individual messages, clocks beyond their drift bound, and a process under the id of another node.
  */
 final class SwarmSchedule {
     private static final long MILLI = 1_000_000;

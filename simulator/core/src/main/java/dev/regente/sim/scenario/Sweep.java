@@ -49,7 +49,9 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
             }
         }
 
-        /** This text is hashed into the digest of a sweep, so it must not change for an axis without names. */
+        /**
+         * Returns a text that is hashed to identify the sweep, so its format must not change for an axis without names.
+         */
         @Override
         public String toString() {
             return "Axis[key=" + key + ", values=" + values + (names.equals(values) ? "]" : ", names=" + names + "]");

@@ -60,7 +60,7 @@ record ValueFormat<T>(
         return of(example, parse, text -> text, schema);
     }
 
-    /** Returns a format for an integer within these limits; {@code key} names it in error messages. */
+    /** Returns a format for an integer within the given limits; {@code key} names it in error messages. */
     static ValueFormat<Integer> number(String key, int least, int most) {
         Function<String, Integer> parse = text -> {
             int number = Integer.parseInt(text);
@@ -174,7 +174,7 @@ record ValueFormat<T>(
         return new ValueFormat<>(example, read, write, "{'$ref': '#/$defs/" + name + "'}");
     }
 
-    /** Returns a schema that accepts whatever any of these schemas accepts. */
+    /** Returns a schema that accepts whatever any of the given schemas accepts. */
     static String anyOf(String... schemas) {
         List<String> different = Stream.of(schemas).distinct().toList();
         return different.size() == 1 ? schemas[0] : "{'anyOf': " + different + "}";

@@ -201,7 +201,7 @@ public final class YamlTree {
         return new YamlTree(here, text, null, null);
     }
 
-    /** Returns a copy with another value at this path; missing maps on the path are created. */
+    /** Returns a copy with another value at the given path; missing maps on the path are created. */
     YamlTree with(List<String> path, YamlTree value) {
         if (path.isEmpty()) {
             return value;
@@ -259,7 +259,7 @@ public final class YamlTree {
         return new YamlTree(place, null, null, some);
     }
 
-    /** Returns a copy without the value at this path. */
+    /** Returns a copy without the value at the given path. */
     YamlTree without(List<String> path) {
         Field field = fields == null ? null : fields.get(path.get(0));
         if (field == null) {
@@ -296,7 +296,7 @@ public final class YamlTree {
         return items != null;
     }
 
-    /** Returns the text of this single value. */
+    /** Returns the text of this scalar. */
     public String text() {
         if (text == null) {
             throw error("a single value is expected here, not a list or map");
@@ -324,24 +324,24 @@ public final class YamlTree {
         return fields;
     }
 
-    /** Returns the value of this key, or null if it is absent. */
+    /** Returns the value of the given key, or null if it is absent. */
     public YamlTree get(String key) {
         Field field = fields().get(key);
         return field == null ? null : field.value();
     }
 
-    /** Returns whether there is a value for this key. */
+    /** Returns whether there is a value for the given key. */
     public boolean has(String key) {
         return get(key) != null;
     }
 
-    /** Returns the value of this key, converted by {@code parse}, or the default. */
+    /** Returns the value of the given key, converted by {@code parse}, or the default. */
     public <T> T get(String key, T otherwise, Function<String, T> parse) {
         YamlTree value = get(key);
         return value == null ? otherwise : value.as(parse);
     }
 
-    /** Returns this single value, converted by {@code parse}. */
+    /** Returns this scalar, converted by {@code parse}. */
     public <T> T as(Function<String, T> parse) {
         String value = text();
         return withPosition(() -> parse.apply(value));
@@ -363,7 +363,7 @@ public final class YamlTree {
         }
     }
 
-    /** Returns the value at this path, or its deepest existing ancestor. */
+    /** Returns the value at the given path, or its deepest existing ancestor. */
     private YamlTree at(List<String> path) {
         YamlTree below =
                 path.isEmpty() ? null : items == null ? get(path.get(0)) : items.get(Integer.parseInt(path.get(0)));
@@ -375,7 +375,7 @@ public final class YamlTree {
         return new YamlTree(fields.get(key).key(), key, null, null);
     }
 
-    /** Returns whether this is a single value with this text. */
+    /** Returns whether this value is a scalar whose text is {@code word}. */
     boolean is(String word) {
         return word.equals(text);
     }

@@ -6,7 +6,7 @@ import java.util.Map;
 
 /**
  * The result of a textbook election exercise: who won, how many messages were sent, and how long it took. Nodes are
- * given by the labels that the user sees.
+ * identified by the numbers that the user sees, which may start at 0.
  *
  * @param leaders the nodes that lead at the end
  * @param dissenters the running nodes that do not follow the leader; empty unless there is exactly one leader

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Watches a run and computes its {@link Answer}. The recorder stores no events, so the run may have any length. */
+/**
+ * Watches a simulated election and computes the {@link Answer} to a textbook exercise: the leader, the message counts
+ * and the duration. The recorder stores no events, so the run may have any length.
+ */
 public final class AnswerRecorder implements Checker {
     private final Optional<SimulatedAlgorithm> algorithm;
     private final NodeLabels labels;
@@ -44,7 +47,7 @@ public final class AnswerRecorder implements Checker {
      */
     private boolean disturbed = true;
 
-    /** Creates a recorder for one run of this scenario. */
+    /** Creates a recorder for one run of the given scenario. */
     public AnswerRecorder(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         algorithm = Algorithms.find(cluster);
@@ -66,7 +69,7 @@ public final class AnswerRecorder implements Checker {
                 && (cluster.heartbeatNanos() == 0 || cluster.safety().equals("classic"));
     }
 
-    /** Returns whether textbooks count this message; they exclude heartbeats and acknowledgements. */
+    /** Returns whether textbooks count the given message; they exclude heartbeats and acknowledgements. */
     boolean isCounted(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
                 && !MessageLabel.isRoutine(type)

@@ -11,7 +11,7 @@ final class Drawing {
 
     private final StringBuilder body = new StringBuilder();
 
-    /** Opens a group with these attributes and this tooltip; {@link #endGroup} closes it. */
+    /** Opens a group with the given attributes and the given tooltip; {@link #endGroup} closes it. */
     void beginGroup(String attributes, String title) {
         body.append("<g " + attributes + ">" + (title.isEmpty() ? "" : "<title>" + escape(title) + "</title>") + "\n");
     }
@@ -55,7 +55,7 @@ final class Drawing {
         drawText(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
     }
 
-    /** Writes a line of bold text centred on this point. */
+    /** Writes a line of bold text centred on the given point. */
     void drawCentredText(Point centre, String text, int size, String colour) {
         drawText(
                 centre.x(),
@@ -103,7 +103,7 @@ final class Drawing {
     }
 
     /**
-     * Breaks a text into lines of at most this width. It breaks at spaces if possible, otherwise after commas, and
+     * Breaks a text into lines of at most the given width. It breaks at spaces if possible, otherwise after commas, and
      * otherwise within a word.
      */
     static List<String> wrap(String text, int size, double width) {

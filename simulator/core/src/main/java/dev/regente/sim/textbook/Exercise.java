@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Runs a textbook exercise for the playground's textbook mode, and returns the same captions and figures as
- * {@code sim run}.
+ * Runs a textbook exercise for the textbook mode of the browser playground, and returns the same captions and figures
+ * as {@code sim run}.
  */
 public final class Exercise {
     /**
-     * The maximum number of rounds sent to the page. A limit is needed because a ring message whose initiator has
+     * The maximum number of rounds sent to the web page. A limit is needed because a ring message whose initiator has
      * crashed circulates forever.
      */
     private static final int MAX_ROUNDS = 200;

@@ -2,7 +2,7 @@ package dev.regente.sim.textbook;
 
 /** A position or a direction vector in a drawing, in pixels; y grows downwards. */
 record Point(double x, double y) {
-    /** Returns the unit vector at this fraction of a full clockwise turn, starting at the top. */
+    /** Returns the unit vector at the given fraction of a full clockwise turn, starting at the top. */
     static Point onCircle(double turn) {
         return new Point(Math.sin(2 * Math.PI * turn), -Math.cos(2 * Math.PI * turn));
     }

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What happens in one round of an election. Nodes are given by the labels that the user reads.
+ * What happens in one round of an election. Nodes are identified by the numbers that the user sees, which may start at
+ * 0.
  *
  * @param number the number of the round, counted from 1, or 0 for the state before the first round
  * @param arrows the messages that are sent in this round

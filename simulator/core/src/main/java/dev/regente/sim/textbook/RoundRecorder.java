@@ -29,8 +29,8 @@ import java.util.TreeSet;
 
 /**
  * Watches a run and divides it into rounds. If every message takes the same time, a round is one instant. Otherwise a
- * round ends when one of its own messages arrives, or when a later timer or fault has an effect. Events that change
- * nothing but heartbeats and acknowledgements belong to no round.
+ * round ends when a message that was sent in that round arrives, or when a later timer or fault has an effect. Events
+ * whose only effect is to send or receive heartbeats and acknowledgements belong to no round.
  */
 public final class RoundRecorder implements Checker {
     /** The largest cluster that can be shown round by round. */
@@ -51,11 +51,14 @@ public final class RoundRecorder implements Checker {
     private long lastEventNanos;
     private boolean cutShort;
 
-    /** Locates the arrow of a message: its round, and its index among that round's arrows. */
+    /**
+     * Locates the arrow that represents a message in the figure: the arrow's round, and its index among that round's
+     * arrows.
+     */
     private record SentArrow(Round round, int index) {}
 
     /**
-     * Creates a recorder for one run of this scenario.
+     * Creates a recorder for one run of the given scenario.
      *
      * @throws IllegalArgumentException if the scenario has more than {@value #MAX_NODES} nodes
      */
@@ -189,7 +192,7 @@ public final class RoundRecorder implements Checker {
     }
 
     /**
-     * Returns a step for each decision in this event: the node becomes leader, suspects a node, or follows a new
+     * Returns a step for each decision in the given event: the node becomes leader, suspects a node, or follows a new
      * leader.
      */
     private List<Step> describeDecisions(Occurrence event) {

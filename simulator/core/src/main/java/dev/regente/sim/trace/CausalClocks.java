@@ -29,12 +29,12 @@ public final class CausalClocks {
     @SuppressWarnings("ArrayRecordComponent") // stamps are never compared
     private record Stamp(long lamport, long[] vector) {}
 
-    /** Creates the clocks of these nodes, with vector clocks if there are at most {@value #VECTOR_NODES} nodes. */
+    /** Creates the clocks of the given nodes, with vector clocks if there are at most {@value #VECTOR_NODES} nodes. */
     public CausalClocks(List<Integer> nodes) {
         this(nodes, VECTOR_NODES);
     }
 
-    /** Creates the clocks of these nodes, with vector clocks if there are at most {@code vectorNodes} nodes. */
+    /** Creates the clocks of the given nodes, with vector clocks if there are at most {@code vectorNodes} nodes. */
     public CausalClocks(List<Integer> nodes, int vectorNodes) {
         for (int node : nodes) {
             indices.put(node, indices.size());
@@ -55,7 +55,7 @@ public final class CausalClocks {
         }
     }
 
-    /** Advances the clocks for an event that received this message. */
+    /** Advances the clocks for an event that received the given message. */
     public void receive(int node, Object message) {
         int index = indices.get(node);
         Stamp sent = inFlight.get(message);
@@ -70,7 +70,7 @@ public final class CausalClocks {
         step(node);
     }
 
-    /** Records that the last event of this node sent this message. */
+    /** Records that the last event of {@code node} sent {@code message}. */
     public void send(int node, Object message) {
         int index = indices.get(node);
         inFlight.put(message, new Stamp(lamport[index], vectors == null ? null : vectors[index].clone()));

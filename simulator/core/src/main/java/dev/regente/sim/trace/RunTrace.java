@@ -53,7 +53,7 @@ public final class RunTrace implements Checker {
     private int findings;
 
     /**
-     * Traces a run of this scenario.
+     * Traces a run of the given scenario.
      *
      * @param out receives each line, without a line break; may be null. An exception that it throws ends the run
      * @param brief receives each line without its vector clock, which takes much space and can be derived from the
@@ -66,7 +66,10 @@ public final class RunTrace implements Checker {
         this.fields = new TraceEvents(scenario.cluster().ids());
     }
 
-    /** Leaves out the states of the kernels, which need most of the time and space. */
+    /**
+     * Leaves out the states of the kernels (the nodes' state machines), because writing them takes most of the time and
+     * space.
+     */
     public RunTrace withoutStates() {
         states = false;
         return this;

@@ -19,7 +19,7 @@ public final class TraceEvents {
     private final Map<NodeId, PublishedRole> roles = new HashMap<>(); // never iterated: its order is undefined
     private final Map<String, Value> states = new HashMap<>(); // never iterated: its order is undefined
 
-    /** Creates a writer for a cluster of these nodes. */
+    /** Creates a writer for a cluster of the given nodes. */
     public TraceEvents(List<NodeId> nodes) {
         clocks = new CausalClocks(nodes.stream().map(NodeId::number).toList());
     }
@@ -57,7 +57,7 @@ public final class TraceEvents {
                         .with("text", Trace.content(type, content)));
     }
 
-    /** Adds the node's logical clocks after this event. */
+    /** Adds the node's logical clocks to {@code event}. */
     public void clocks(JsonLine event, NodeId node) {
         event.with("lamport", clocks.lamport(node.number()));
         List<Long> vector = clocks.vector(node.number());
@@ -75,7 +75,7 @@ public final class TraceEvents {
         }
     }
 
-    /** Adds a message that the node sent in this event, and returns the JSON object of the message. */
+    /** Adds a sent message to {@code event}, and returns the JSON object of the message. */
     public JsonLine sent(JsonLine event, NodeId from, long id, NodeId to, String type, Object content) {
         clocks.send(from.number(), id);
         JsonLine sent = new JsonLine()
@@ -87,7 +87,10 @@ public final class TraceEvents {
         return sent;
     }
 
-    /** Adds the notices and explanations of this event. */
+    /**
+     * Adds to {@code event} the notices (notifications for the application) and the explanations of decisions that the
+     * node published.
+     */
     public void published(JsonLine event, List<Notice> notices, List<Explanation> explanations) {
         notices.forEach(notice -> event.add("notices", notice.toString()));
         explanations.forEach(why -> EventFields.addExplanation(event, why));
@@ -125,7 +128,10 @@ public final class TraceEvents {
         role.write(event, state == null);
     }
 
-    /** Adds the state of a kernel after this event: all of it for a new process, otherwise the changes. */
+    /**
+     * Adds the resulting state of a kernel (a node's state machine) to {@code event}: the whole state if the process
+     * has just started, and otherwise only the changes.
+     */
     public void state(JsonLine event, NodeId node, String part, boolean began, Value after) {
         Value before = states.put(node + "/" + part, after);
         EventFields.addState(event, began ? null : before, after);

@@ -25,7 +25,7 @@ public final class ScenarioYaml {
         return read(source, yaml, List.of());
     }
 
-    /** Reads a scenario and overrides its values with these settings. */
+    /** Reads a scenario and overrides its values with the given settings. */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings) {
         return read(source, yaml, settings, null);
     }

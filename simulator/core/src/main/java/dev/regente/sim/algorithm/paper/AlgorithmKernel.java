@@ -32,19 +32,19 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
     private boolean leading;
     private long ledTerm;
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     protected AlgorithmKernel(Setting setting) {
         this(setting, "kernel");
     }
 
-    /** Creates the kernel of one node; {@code name} labels its saved states. */
+    /** Creates the kernel of one node; {@code name} identifies the kernel in saved state. */
     protected AlgorithmKernel(Setting setting, String name) {
         this.setting = setting;
         this.self = setting.self();
         this.name = name;
     }
 
-    /** Takes the first step of the algorithm. Called once in each process. */
+    /** Takes the first step of the algorithm. Called once each time the node starts or restarts. */
     protected abstract void begin();
 
     /** Returns the term of the initial leader; 0 if the algorithm has no terms. */
@@ -116,7 +116,10 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
      */
     protected void fields(StateFields state) {}
 
-    /** Returns the state of the subclass, without that of this base class; by default its {@link #fields}. */
+    /**
+     * Returns the state of the subclass, without that of this base class; by default, the fields that the subclass
+     * passes in {@link #fields}.
+     */
     protected Value.Rec saveMore() {
         return StateFields.save(name, this::fields);
     }
@@ -159,12 +162,12 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
 
     @Override
     public void linkUp(NodeId peer, Host<M> current) {
-        // papers have no connections
+        // The published algorithms do not model connections.
     }
 
     @Override
     public void linkDown(NodeId peer, Host<M> current) {
-        // papers have no connections
+        // The published algorithms do not model connections.
     }
 
     @Override

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 
 /**
  * Bully as published: H. Garcia-Molina, <i>Elections in a Distributed Computing System</i>, IEEE Transactions on
- * Computers C-31(1), 1982. A node that finds no higher one halts all lower nodes (HALT), then declares itself
- * coordinator (NEWCOORDINATOR), then distributes the task (READY). So no node works under the old coordinator while the
- * new one is announced.
+ * Computers C-31(1), 1982. A node that finds no running node with a higher id halts all lower nodes (HALT), then
+ * declares itself coordinator (NEWCOORDINATOR), then tells them to resume work (READY). So no node works under the old
+ * coordinator while the new one is announced.
  *
  * <p>Assumes FIFO links, no loss, no pauses, and that a live node answers a call within the timeout: a silent node has
- * crashed. A call takes two messages, or one if it is not answered. A node that gets an answer from a higher one does
+ * crashed. A call takes two messages, or one if it is not answered. A node that gets an answer from a higher node does
  * nothing more. The procedures Check and Timeout, which detect failures, run only with a heartbeat; their messages do
  * not count as election messages. The calls of one step are sent at the same time, except that higher nodes are called
  * one after the other, in ascending order.
@@ -32,7 +32,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         NEWCOORDINATOR(CountedMessage.Purpose.ANNOUNCE),
         READY(CountedMessage.Purpose.ANNOUNCE),
         AREYOUNORMAL(CountedMessage.Purpose.LIVENESS),
-        /** AREYOUTHERE, called by the procedure Timeout on the silent coordinator. */
+        /** An AREYOUTHERE call that the paper's procedure Timeout sends to a coordinator that has been silent. */
         PROBE(CountedMessage.Purpose.LIVENESS);
 
         private final CountedMessage.Purpose purpose;
@@ -70,7 +70,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private final List<NodeId> lower;
     private Status status = Status.NORMAL;
     private NodeId coordinator;
-    private NodeId halter; // the node that halted this one last
+    private NodeId halter; // the last node that sent HALT to this node
     private final TreeSet<NodeId> up = new TreeSet<>(); // the nodes that answered HALT
 
     private Procedure step; // the procedure that this node is calling, or null
@@ -78,7 +78,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
     private int cursor; // the index of the higher node to call
     private final TreeSet<NodeId> unanswered = new TreeSet<>();
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public Bully1982(Setting setting) {
         super(setting, "bully-1982");
         coordinator = setting.initialLeader();
@@ -135,7 +135,7 @@ public final class Bully1982 extends AlgorithmKernel<Bully1982.Message> {
         host.stopTimer(CALL);
     }
 
-    /** Called when every call of this step was answered or has timed out. */
+    /** Called when every call of the current step was answered or has timed out. */
     private void stepCompleted() {
         Procedure done = step;
         endStep();

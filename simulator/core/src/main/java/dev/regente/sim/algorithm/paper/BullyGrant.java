@@ -7,13 +7,14 @@ import java.util.List;
 
 /**
  * The modified Bully of M. S. Kordafshari et al., 2005, reconstructed from the descriptions of this and similar
- * algorithms. The node that starts asks all higher nodes (ELECTION), collects their answers (OK) for the time T1, and
- * grants leadership to the highest of them (GRANT). That node announces itself to all lower nodes (COORDINATOR). The
- * other nodes that answered do nothing.
+ * algorithms. The node that starts the election (the starter) asks all higher nodes (ELECTION), collects their answers
+ * (OK) for the time T1, and grants leadership to the highest of them (GRANT). That node announces itself to all lower
+ * nodes (COORDINATOR). The other nodes that answered do nothing.
  *
- * <p>Assumes what Bully assumes, and a single starter. T1 is the timeout; a starter that receives no COORDINATOR for
- * twice that time starts again. If node i starts, the election takes 2(n-i) + n-2 messages when the highest node has
- * crashed, and 2(n-i) + n when no node is down. Like Bully, it needs no majority, so it fails under the same faults.
+ * <p>Like Bully, it assumes reliable links and bounded delays; it also assumes a single starter. T1 is the timeout; a
+ * starter that receives no COORDINATOR for twice that time starts again. If node i starts, the election takes 2(n-i) +
+ * n-2 messages when the highest node has crashed, and 2(n-i) + n when no node is down. Like Bully, it needs no
+ * majority, so it fails under the same faults.
  */
 public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     private static final String T1 = "T1";
@@ -42,7 +43,7 @@ public final class BullyGrant extends AlgorithmKernel<BullyGrant.Message> {
     private boolean asking;
     private NodeId best; // the highest node that answered OK
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public BullyGrant(Setting setting) {
         super(setting, "bully-grant");
         higher = setting.higher();

@@ -7,8 +7,8 @@ package dev.regente.sim.algorithm.paper;
 public interface CountedMessage {
 
     /**
-     * Returns the name under which the message is counted and traced, which is its name in the paper in capital
-     * letters.
+     * Returns the name under which the message is counted and traced, which is the name that the algorithm's paper
+     * uses, in capital letters.
      */
     String type();
 

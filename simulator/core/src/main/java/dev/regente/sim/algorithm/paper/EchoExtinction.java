@@ -9,10 +9,10 @@ import java.util.List;
  * The echo algorithm with extinction, for any connected network (G. Tel, <i>Introduction to Distributed Algorithms</i>,
  * 2nd edition, 2000, chapter 7; W. Fokkink, <i>Distributed Algorithms: An Intuitive Approach</i>, 2nd edition, 2018,
  * section 9.3). Each node that starts the election (a starter) sends a wave with its id through the network. A node
- * joins a wave if its id is the largest so far: it passes the wave to its other neighbours (EXPLORER), and when all of
- * them have sent a message of the wave, it answers the neighbour from which the wave came (ECHO). It ignores messages
- * of smaller waves, which therefore die out. The starter that has heard its own wave from all neighbours leads, and
- * announces that over all links.
+ * joins a wave if the wave's id is the largest that the node has seen: the node passes the wave to its other neighbours
+ * (EXPLORER), and when all of them have sent a message of the wave, it answers the neighbour from which the wave came
+ * (ECHO). It ignores messages of smaller waves, which therefore die out. The starter that has heard its own wave from
+ * all neighbours leads, and announces that over all links.
  *
  * <p>Assumes links in both directions and no failures; links need not be FIFO. A node knows only its neighbours.
  * Messages in a network with m links: exactly 2m if one node starts, at most 2m for each starter, and 2m to announce.
@@ -26,7 +26,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
         ELECTED
     }
 
-    /** A message of the wave with this id. */
+    /** A message that belongs to the wave started by the node {@code id}. */
     public record Message(Kind kind, int id) implements CountedMessage {
         @Override
         public String type() {
@@ -51,7 +51,7 @@ public final class EchoExtinction extends AlgorithmKernel<EchoExtinction.Message
     private int joined;
     private boolean told;
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public EchoExtinction(Setting setting) {
         super(setting, "echo-extinction");
         neighbours = setting.neighbours();

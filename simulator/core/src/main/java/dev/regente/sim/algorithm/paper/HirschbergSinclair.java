@@ -11,7 +11,7 @@ import dev.regente.election.kernel.StateFields;
  * receives its own probe is the largest starter.
  *
  * <p>Assumes a ring in both directions, no failures; links need not be FIFO. The number of messages depends only on the
- * ring, not on the schedule: at most 8n + 8 ceil(n lg n), and n to announce.
+ * order of ids on the ring, not on timing: at most 8n + 8 ceil(n lg n), and n to announce.
  */
 public final class HirschbergSinclair extends RingKernel {
     private boolean competes;
@@ -19,7 +19,7 @@ public final class HirschbergSinclair extends RingKernel {
     private int phase;
     private int replies;
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public HirschbergSinclair(Setting setting) {
         super(setting, "hirschberg-sinclair");
     }

@@ -10,11 +10,11 @@ import java.util.TreeSet;
 /**
  * The Invitation algorithm: H. Garcia-Molina, <i>Elections in a Distributed Computing System</i>, IEEE Transactions on
  * Computers C-31(1), 1982, for systems with late messages and network partitions. Nodes form groups, each with a
- * coordinator; at first each node is the coordinator of its own group. A coordinator looks for others and invites them
- * and their members into a new group; the highest does so first.
+ * coordinator; at first each node is the coordinator of its own group. A coordinator looks for other coordinators and
+ * invites them and their members into a new group; the coordinator with the highest id does so first.
  *
  * <p>The algorithm guarantees one coordinator for each group, not one for all nodes: each side of a partition has its
- * own. A group is identified by (node, counter). The counter is durable, and every message that matters names its
+ * own. A group is identified by (node, counter). The counter is durable, and every message about a group names that
  * group. The nodes that start the election look for other coordinators once, at the start. With a heartbeat all
  * coordinators do so in every period, and members ask whether their coordinator is still there.
  */
@@ -50,7 +50,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
      * One message.
      *
      * @param node the first coordinator of the group
-     * @param counter the counter of the group; for AREYOUCOORDINATOR and its answer, the number of the question
+     * @param counter the counter of the group; for AREYOUCOORDINATOR and its answer, the sequence number of the query
      */
     public record Message(Kind kind, NodeId node, long counter) implements CountedMessage {
         @Override
@@ -84,7 +84,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     private final TreeSet<NodeId> invited = new TreeSet<>();
     private final TreeSet<NodeId> unready = new TreeSet<>(); // members that have not answered READY
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public Invitation(Setting setting) {
         super(setting, "invitation");
     }
@@ -122,7 +122,10 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
-    /** Forms a group of this node alone (Recovery in the paper). The number of the old group is never used again. */
+    /**
+     * Forms a group of this node alone (Recovery in the paper). The counter value of the previous group is never used
+     * again.
+     */
     private void formOwnGroup() {
         newGroup(false);
         follow(null);

@@ -18,7 +18,7 @@ public final class ItaiRodeh extends RingKernel {
     private int round;
     private int drawn;
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public ItaiRodeh(Setting setting) {
         super(setting, "itai-rodeh");
     }

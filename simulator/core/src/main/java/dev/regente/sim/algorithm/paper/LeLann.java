@@ -16,7 +16,7 @@ public final class LeLann extends RingKernel {
     private int largest;
     private boolean waiting; // whether this node's id is still travelling around the ring
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public LeLann(Setting setting) {
         super(setting, "le-lann");
     }

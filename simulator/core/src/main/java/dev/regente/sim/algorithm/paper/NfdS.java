@@ -49,7 +49,7 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
     private long suspectedAt = NEVER;
 
     /**
-     * Creates the kernel of a node with this setting: eta is its heartbeat, and eta + delta its timeout.
+     * Creates the kernel of one node. The heartbeat period in {@code setting} is eta, and the timeout is eta + delta.
      *
      * @throws ScenarioException if the timeout is shorter than the heartbeat, or there is no heartbeat
      */
@@ -63,7 +63,8 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
     }
 
     /**
-     * Creates the kernel of a node with this setting, with the period eta and the shift delta of the freshness points.
+     * Creates the kernel of one node, with the heartbeat period eta and the delay delta from the sending of a heartbeat
+     * to its freshness point.
      */
     public NfdS(Setting setting, long etaNanos, long deltaNanos) {
         this.setting = setting;

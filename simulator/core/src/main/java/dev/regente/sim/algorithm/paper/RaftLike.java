@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * <p>It guarantees at most one leader per term under any delay, loss, duplication and restart. T is the timeout; with
  * the setting {@code range} the time is drawn from [T, T + range] instead. The nodes that the scenario names as
  * starters become candidates without waiting for the first timeout. Without a heartbeat a leader announces itself once,
- * and a node that knows a leader has no time-out. Messages, with one node crashed and no split vote: 3n-4.
+ * and a node that knows a leader runs no election timer. Messages, with one node crashed and no split vote: 3n-4.
  */
 public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private static final String STORE = "vote";
@@ -59,7 +59,7 @@ public final class RaftLike extends AlgorithmKernel<RaftLike.Message> {
     private long ticket;
     private final TreeSet<NodeId> votes = new TreeSet<>();
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public RaftLike(Setting setting) {
         super(setting, "raft-like");
         others = setting.others();

@@ -5,9 +5,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * The base class of ring algorithms without failures: sends to neighbours, and passes the announcement around the ring
- * once. The nodes that start the election (starters) compete; the others only forward messages. Nodes that are down
- * from the start are not part of the ring; a later crash breaks it.
+ * The base class of ring elections that assume no failures. It sends messages to a node's neighbours, and passes the
+ * announcement of the winner around the ring once. The nodes that start the election (starters) compete; the others
+ * only forward messages. Nodes that are down from the start are not part of the ring; a later crash breaks the ring.
  */
 abstract class RingKernel extends AlgorithmKernel<RingMessage> {
     private boolean announcing;

@@ -8,7 +8,7 @@ public sealed interface RingMessage extends CountedMessage {
         return 1;
     }
 
-    /** A node's id that goes around the ring, under the name that its paper gives it. */
+    /** A node's id that goes around the ring, with {@code type} as the message name that the algorithm's paper uses. */
     record Id(String type, int id) implements RingMessage {}
 
     /** The winner's id that goes around the ring. */
@@ -34,7 +34,7 @@ public sealed interface RingMessage extends CountedMessage {
     /**
      * A probe of Hirschberg and Sinclair.
      *
-     * @param hop how many links it has crossed, including this one
+     * @param hop how many links the message has crossed when it arrives
      */
     record Probe(int id, int phase, long hop, boolean forward) implements RingMessage {
         @Override
@@ -55,7 +55,7 @@ public sealed interface RingMessage extends CountedMessage {
      * A token of Itai and Rodeh, or a drawn number that goes around a synchronous ring.
      *
      * @param drawn the drawn number, not a node's id
-     * @param hop how many links it has crossed, including this one
+     * @param hop how many links the message has crossed when it arrives
      */
     record Drawn(int round, int drawn, int hop, boolean unique) implements RingMessage {
         @Override

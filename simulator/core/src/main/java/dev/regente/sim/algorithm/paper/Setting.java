@@ -21,13 +21,13 @@ import java.util.regex.Pattern;
  *     shared by all kernels of a run and unmodifiable
  * @param index the index of this node in {@code nodes}, from 0
  * @param starts whether this node begins an election as soon as its process starts
- * @param restarted whether this node had an earlier process
+ * @param restarted whether this node has run before and is now restarting
  * @param initialLeader the node that all nodes accept as the leader at time 0, or null
  * @param timeoutNanos how long to wait for an answer that a live node sends at once
  * @param heartbeatNanos the period of the failure detector; 0 for none
  * @param settings the entries of {@code cluster.settings} in the scenario, by name; a list is YAML on one line. Methods
  *     such as {@link #number} convert them
- * @param neighbours the nodes to which this one has a link, in the order of configuration
+ * @param neighbours the nodes to which this node has a link, in the order of configuration
  */
 public record Setting(
         NodeId self,
@@ -45,7 +45,7 @@ public record Setting(
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
 
-    /** Rejects an index that is not this node's. */
+    /** Checks that {@code index} is the position of {@code self} in {@code nodes}. */
     public Setting {
         if (!nodes.get(index).equals(self)) {
             throw new IllegalArgumentException("node " + self + " is not at index " + index + " of " + nodes);
@@ -99,7 +99,7 @@ public record Setting(
     }
 
     /**
-     * Returns the duration with this name in {@code cluster.settings}, such as {@code 5ms}.
+     * Returns the duration with the given name in {@code cluster.settings}, such as {@code 5ms}.
      *
      * @param otherwise the result if the scenario does not set it
      * @throws ScenarioException if it is not a duration
@@ -109,7 +109,7 @@ public record Setting(
     }
 
     /**
-     * Returns the whole number with this name in {@code cluster.settings}.
+     * Returns the whole number with the given name in {@code cluster.settings}.
      *
      * @param otherwise the result if the scenario does not set it
      * @throws ScenarioException if it is not a whole number
@@ -119,7 +119,8 @@ public record Setting(
     }
 
     /**
-     * Returns the number with this name in {@code cluster.settings}, such as {@code 0.25}, {@code 1e-3} or {@code 25%}.
+     * Returns the number with the given name in {@code cluster.settings}, such as {@code 0.25}, {@code 1e-3} or
+     * {@code 25%}.
      *
      * @param otherwise the result if the scenario does not set it
      * @throws ScenarioException if it is not a number
@@ -129,7 +130,7 @@ public record Setting(
     }
 
     /**
-     * Returns the boolean with this name in {@code cluster.settings}, {@code true} or {@code false}.
+     * Returns the boolean with the given name in {@code cluster.settings}, {@code true} or {@code false}.
      *
      * @param otherwise the result if the scenario does not set it
      * @throws ScenarioException if the value is neither of these
@@ -144,7 +145,7 @@ public record Setting(
     }
 
     /**
-     * Returns the text with this name in {@code cluster.settings}.
+     * Returns the text with the given name in {@code cluster.settings}.
      *
      * @param otherwise the result if the scenario does not set it
      */
@@ -153,8 +154,8 @@ public record Setting(
     }
 
     /**
-     * Returns the list with this name in {@code cluster.settings}; a single value counts as a list with one item. The
-     * list is empty if the scenario does not set it.
+     * Returns the list with the given name in {@code cluster.settings}; a single value counts as a list with one item.
+     * The list is empty if the scenario does not set it.
      *
      * @param item converts an item, such as {@code Units::nanos} or {@code Long::valueOf}; it throws {@code
      *     IllegalArgumentException} for an invalid item
@@ -215,7 +216,7 @@ public record Setting(
         return Double.parseDouble(number) / (share ? 100 : 1);
     }
 
-    /** Returns the nodes to which this one has a link, in the order of configuration. */
+    /** Returns the nodes to which this node has a link, in the order of configuration. */
     @Override
     public List<NodeId> neighbours() {
         return neighbours == null ? others() : neighbours;

@@ -20,7 +20,7 @@ abstract class TemporaryIdRing extends RingKernel {
         this.firstType = firstType;
     }
 
-    /** Handles an id in the present phase. */
+    /** Handles an id that this active node receives in the current phase. */
     abstract void compare(int id);
 
     @Override
@@ -40,7 +40,7 @@ abstract class TemporaryIdRing extends RingKernel {
         }
     }
 
-    /** Announces the node with this node's temporary id as the leader. */
+    /** Announces the winner, which is the node whose real id equals this node's temporary id. */
     final void win() {
         active = false;
         announce(held);

@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Bully as in textbooks (Tanenbaum and van Steen; Coulouris et al.), after H. Garcia-Molina, 1982. A node asks all
- * higher nodes (ELECTION). If one answers (OK), it waits for the COORDINATOR message; if none does within T1, it leads
- * and announces that to all lower nodes (COORDINATOR).
+ * higher nodes (ELECTION). If a higher node answers (OK), the asking node waits for the COORDINATOR message; if no node
+ * answers within the time T1, the asking node becomes the leader and announces that to all lower nodes (COORDINATOR).
  *
  * <p>Assumes a bound on delays, reliable links and correct crash detection. T1 is the timeout, and must be at least two
  * delays; T2, the wait for the COORDINATOR message, is twice that. A node holds one election at a time. For the time T1
@@ -20,13 +20,13 @@ import java.util.List;
  * node i starts: (n-i)^2 + n-2 sent, whatever the delays within the bound.
  *
  * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that
- * no higher node lives, and announces itself at once: n-2 messages.
+ * no higher node is running, and announces itself at once: n-2 messages.
  */
 public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> {
     /** The name of the setting that chooses the form of the algorithm. */
     public static final String FORM = "form";
 
-    /** The form in which a node that knows all higher ones to be dead does not ask them. */
+    /** The variant in which a node skips the election if it knows that all higher nodes have crashed. */
     public static final String COULOURIS = "coulouris";
 
     private static final String TANENBAUM = "tanenbaum";
@@ -64,7 +64,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     private boolean held; // whether this node has held an election in this round of elections
     private boolean settled; // whether the coordinator of this round is known
 
-    /** Creates the kernel of a node with this setting. */
+    /** Creates the kernel of the node that {@code setting} describes. */
     public TextbookBully(Setting setting) {
         super(setting, "bully");
         higher = setting.higher();

@@ -16,10 +16,10 @@ abstract class TwoIdRing extends TemporaryIdRing {
         this.secondType = secondType;
     }
 
-    /** Returns the id that a node sends after it has received a. */
+    /** Returns the id that a node sends after it has received the first id of a phase, {@code a}. */
     abstract int reply(int a);
 
-    /** Returns whether a node that has received both ids stays active, with a as its temporary id. */
+    /** Returns whether a node that has received both ids stays active, with {@code a} as its temporary id. */
     abstract boolean staysActive(int a, int b);
 
     @Override
