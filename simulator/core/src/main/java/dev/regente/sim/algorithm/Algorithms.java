@@ -50,11 +50,11 @@ public final class Algorithms {
             oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
 
     private static final SimulatedAlgorithm BULLY = fullyConnected(
-            "bully", "Bully as textbooks have it, without failure detector", CRASH_STOP, TextbookBully::new);
+            "bully", "the textbook Bully election, without a failure detector", CRASH_STOP, TextbookBully::new);
 
     private static final SimulatedAlgorithm LIST_RING = new ClassicRingAlgorithm(
             "list-ring",
-            "a list of ids goes round; Tanenbaum and van Steen",
+            "ring election in which one message collects all node ids (Tanenbaum and van Steen)",
             oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.SYNCHRONY, Assumption.ONE_STARTER),
             (settings, initial, nodes) -> new ListRing(settings, initial, Math.max(RingMessage.MOST_IDS, nodes)));
 
@@ -67,7 +67,7 @@ public final class Algorithms {
     private static final List<SimulatedAlgorithm> ALL = List.of(
             fullyConnected(
                     "bully-1982",
-                    "Bully as published; Garcia-Molina 1982",
+                    "the Bully election as originally published (Garcia-Molina 1982)",
                     oneLeader(
                             Assumption.NO_LOSS,
                             Assumption.FIFO,
@@ -75,10 +75,10 @@ public final class Algorithms {
                             Assumption.OWN_IDENTITY,
                             Assumption.CLOCK_BOUND),
                     Bully1982::new),
-            fullyConnected("invitation", "groups that merge; Garcia-Molina 1982", Map.of(), Invitation::new),
+            fullyConnected("invitation", "nodes form groups whose coordinators merge them by invitation (Garcia-Molina 1982)", Map.of(), Invitation::new),
             fullyConnected(
                     "bully-grant",
-                    "the starter grants the highest who answers; Kordafshari et al. 2005",
+                    "Bully variant: the initiator appoints the highest node that answers (Kordafshari et al. 2005)",
                     oneLeader(
                             Assumption.NO_LOSS,
                             Assumption.SYNCHRONY,
@@ -90,56 +90,56 @@ public final class Algorithms {
                     BullyGrant::new),
             fullyConnected(
                     "echo-extinction",
-                    "waves through any network, the largest survives; Tel 2000",
+                    "candidates flood any connected network with their ids, and the largest id wins (Tel 2000)",
                     NO_FAILURES,
                     EchoExtinction::new),
             LIST_RING,
             new ClassicRingAlgorithm(
                     "chang-roberts",
-                    "larger ids pass, all compete; Chang and Roberts 1979 as Coulouris et al. have it",
+                    "ring election that forwards only larger ids; all nodes compete (Chang and Roberts 1979, version of Coulouris et al.)",
                     NO_FAILURES,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.ALL_COMPETE, initial)),
             new ClassicRingAlgorithm(
                     "chang-roberts-starters",
-                    "larger ids pass, only starters compete; Chang and Roberts 1979 as Tel has it",
+                    "ring election that forwards only larger ids; only initiators compete (Chang and Roberts 1979, version of Tel)",
                     ORDERED_RING,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.STARTERS_COMPETE, initial)),
-            ring("le-lann", "every starter's id goes round; Le Lann 1977", ORDERED_RING, LeLann::new),
+            ring("le-lann", "ring election in which every initiator's id travels around the whole ring (Le Lann 1977)", ORDERED_RING, LeLann::new),
             ring(
                     "hirschberg-sinclair",
-                    "probes twice as far each phase, both ways; Hirschberg and Sinclair 1980",
+                    "two-way ring election in which candidates probe twice as far in each phase (Hirschberg and Sinclair 1980)",
                     NO_FAILURES,
                     HirschbergSinclair::new),
             ring(
                     "dkr",
-                    "local maxima survive, one way; Dolev, Klawe and Rodeh 1982",
+                    "one-way ring election that keeps only locally largest ids in each phase (Dolev, Klawe and Rodeh 1982)",
                     ORDERED_RING,
                     DolevKlaweRodeh::new),
-            ring("peterson", "local maxima survive, one way; Peterson 1982, basic", ORDERED_RING, Peterson::new),
+            ring("peterson", "one-way ring election that keeps only locally largest ids in each phase (Peterson 1982, basic version)", ORDERED_RING, Peterson::new),
             ring(
                     "peterson-alternating",
-                    "one message a phase, alternating rules; Peterson 1982",
+                    "one-way ring election in which each candidate sends one message per phase (Peterson 1982)",
                     ORDERED_RING,
                     PetersonAlternating::new),
-            ring("franklin", "local maxima survive, both ways; Franklin 1982", ORDERED_RING, Franklin::new),
-            ring("itai-rodeh", "nodes without ids draw numbers; Itai and Rodeh 1990", ORDERED_RING, ItaiRodeh::new),
+            ring("franklin", "two-way ring election that keeps only locally largest ids in each phase (Franklin 1982)", ORDERED_RING, Franklin::new),
+            ring("itai-rodeh", "ring election for nodes without ids, which draw random numbers instead (Itai and Rodeh 1990)", ORDERED_RING, ItaiRodeh::new),
             ring(
                     "itai-rodeh-synchronous",
-                    "all draw from 1 to n in rounds, the largest unique number wins",
+                    "ring election in rounds: each node draws a random number, and the largest unique number wins",
                     ORDERED_RING,
                     setting -> new SynchronousRing(
                             setting, SynchronousRing.Rule.LARGEST_UNIQUE, Math.max(2, setting.size()))),
             ring(
                     "volunteers",
-                    "each of the m left volunteers with chance 1/m; Lavault and Louchard 2006",
+                    "ring election in rounds: candidates volunteer at random until only one remains (Lavault and Louchard 2006)",
                     ORDERED_RING,
                     setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2)),
-            majority("raft-like", "a majority's durable votes, terms, random time-outs; Ongaro 2014", RaftLike::new),
+            majority("raft-like", "Raft's election without the log: terms, majority votes and random timeouts (Ongaro 2014)", RaftLike::new),
             majority(
                     "view-change",
-                    "views go round the nodes, a majority moves to the next; Liskov and Cowling 2012",
+                    "Viewstamped Replication: nodes lead in turn, and a majority confirms each change (Liskov and Cowling 2012)",
                     ViewChange::new));
 
     /** The prefix that selects a kernel by its class: {@code class:edu.example.MyKernel}. */

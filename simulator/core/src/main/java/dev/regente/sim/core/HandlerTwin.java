@@ -65,7 +65,7 @@ final class HandlerTwin {
             twins.set(node.index, made);
         } catch (RuntimeException e) {
             twins.set(node.index, List.of());
-            simulation.violation("handler-twin", node.id, "no second kernel can be made: " + e);
+            simulation.violation("handler-twin", node.id, "cannot check determinism, because creating a second instance of the kernel failed: " + e);
         }
     }
 
@@ -104,7 +104,7 @@ final class HandlerTwin {
                 twin.restore(state);
                 Value restored = twin.save();
                 if (!restored.equals(state)) {
-                    report(node, event, "save() gave " + state, "after restore() of that it gives " + restored);
+                    report(node, event, "save() gave " + state, "after restoring that state, save() gave " + restored);
                     return;
                 }
             }
@@ -133,7 +133,7 @@ final class HandlerTwin {
         simulation.violation(
                 "handler-twin",
                 node.id,
-                "the same event in the same saved state, twice: " + event + "; first: " + shortened(one) + "; again: "
+                "the kernel behaved differently when it handled the same event twice from the same saved state; event: " + event + "; first: " + shortened(one) + "; again: "
                         + shortened(other) + "; state: " + shortened(stateBefore.toString()));
     }
 

@@ -50,8 +50,8 @@ final class NodeTable {
         if (node == null) {
             List<NodeId> ids =
                     all.stream().map(each -> each.id).limit(MAX_LISTED).toList();
-            throw new IllegalArgumentException("node " + id + " does not exist; there are "
-                    + (all.size() <= MAX_LISTED ? ids : all.size() + " from " + ids.get(0) + " on"));
+            throw new IllegalArgumentException("node " + id + " does not exist; the cluster has "
+                    + (all.size() <= MAX_LISTED ? "the nodes " + ids : all.size() + " nodes, starting with " + ids.get(0)));
         }
         return node;
     }

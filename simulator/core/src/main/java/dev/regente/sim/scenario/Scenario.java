@@ -394,7 +394,7 @@ public record Scenario(
             throw new ScenarioException("the scenario name must have 1 to 200 printable characters", List.of("name"));
         }
         if (untilNanos <= 0) {
-            throw new ScenarioException("until must be greater than 0");
+            throw new ScenarioException("the length of the run, until, must be greater than 0");
         }
         if (warmUpNanos < 0 || warmUpNanos >= untilNanos) {
             throw new ScenarioException(

@@ -109,7 +109,7 @@ class HandlerTwinTest {
         Simulation found = run(ForgetsToRestore::new, 500_000);
         assertThat(found.violations().get(0).detail())
                 .contains("save() gave 0")
-                .contains("after restore() of that it gives ");
+                .contains("after restoring that state, save() gave ");
     }
 
     @Test
