@@ -75,7 +75,11 @@ public final class Algorithms {
                             Assumption.OWN_IDENTITY,
                             Assumption.CLOCK_BOUND),
                     Bully1982::new),
-            fullyConnected("invitation", "nodes form groups whose coordinators merge them by invitation (Garcia-Molina 1982)", Map.of(), Invitation::new),
+            fullyConnected(
+                    "invitation",
+                    "nodes form groups whose coordinators merge them by invitation (Garcia-Molina 1982)",
+                    Map.of(),
+                    Invitation::new),
             fullyConnected(
                     "bully-grant",
                     "Bully variant: the initiator appoints the highest node that answers (Kordafshari et al. 2005)",
@@ -106,7 +110,11 @@ public final class Algorithms {
                     ORDERED_RING,
                     (settings, initial, nodes) ->
                             new ChangRoberts(settings, ChangRoberts.Variant.STARTERS_COMPETE, initial)),
-            ring("le-lann", "ring election in which every initiator's id travels around the whole ring (Le Lann 1977)", ORDERED_RING, LeLann::new),
+            ring(
+                    "le-lann",
+                    "ring election in which every initiator's id travels around the whole ring (Le Lann 1977)",
+                    ORDERED_RING,
+                    LeLann::new),
             ring(
                     "hirschberg-sinclair",
                     "two-way ring election in which candidates probe twice as far in each phase (Hirschberg and Sinclair 1980)",
@@ -117,14 +125,26 @@ public final class Algorithms {
                     "one-way ring election that keeps only locally largest ids in each phase (Dolev, Klawe and Rodeh 1982)",
                     ORDERED_RING,
                     DolevKlaweRodeh::new),
-            ring("peterson", "one-way ring election that keeps only locally largest ids in each phase (Peterson 1982, basic version)", ORDERED_RING, Peterson::new),
+            ring(
+                    "peterson",
+                    "one-way ring election that keeps only locally largest ids in each phase (Peterson 1982, basic version)",
+                    ORDERED_RING,
+                    Peterson::new),
             ring(
                     "peterson-alternating",
                     "one-way ring election in which each candidate sends one message per phase (Peterson 1982)",
                     ORDERED_RING,
                     PetersonAlternating::new),
-            ring("franklin", "two-way ring election that keeps only locally largest ids in each phase (Franklin 1982)", ORDERED_RING, Franklin::new),
-            ring("itai-rodeh", "ring election for nodes without ids, which draw random numbers instead (Itai and Rodeh 1990)", ORDERED_RING, ItaiRodeh::new),
+            ring(
+                    "franklin",
+                    "two-way ring election that keeps only locally largest ids in each phase (Franklin 1982)",
+                    ORDERED_RING,
+                    Franklin::new),
+            ring(
+                    "itai-rodeh",
+                    "ring election for nodes without ids, which draw random numbers instead (Itai and Rodeh 1990)",
+                    ORDERED_RING,
+                    ItaiRodeh::new),
             ring(
                     "itai-rodeh-synchronous",
                     "ring election in rounds: each node draws a random number, and the largest unique number wins",
@@ -136,7 +156,10 @@ public final class Algorithms {
                     "ring election in rounds: candidates volunteer at random until only one remains (Lavault and Louchard 2006)",
                     ORDERED_RING,
                     setting -> new SynchronousRing(setting, SynchronousRing.Rule.VOLUNTEER, 2)),
-            majority("raft-like", "Raft's election without the log: terms, majority votes and random timeouts (Ongaro 2014)", RaftLike::new),
+            majority(
+                    "raft-like",
+                    "Raft's election without the log: terms, majority votes and random timeouts (Ongaro 2014)",
+                    RaftLike::new),
             majority(
                     "view-change",
                     "Viewstamped Replication: nodes lead in turn, and a majority confirms each change (Liskov and Cowling 2012)",

@@ -65,7 +65,10 @@ final class HandlerTwin {
             twins.set(node.index, made);
         } catch (RuntimeException e) {
             twins.set(node.index, List.of());
-            simulation.violation("handler-twin", node.id, "cannot check determinism, because creating a second instance of the kernel failed: " + e);
+            simulation.violation(
+                    "handler-twin",
+                    node.id,
+                    "cannot check determinism, because creating a second instance of the kernel failed: " + e);
         }
     }
 
@@ -133,8 +136,9 @@ final class HandlerTwin {
         simulation.violation(
                 "handler-twin",
                 node.id,
-                "the kernel behaved differently when it handled the same event twice from the same saved state; event: " + event + "; first: " + shortened(one) + "; again: "
-                        + shortened(other) + "; state: " + shortened(stateBefore.toString()));
+                "the kernel behaved differently when it handled the same event twice from the same saved state; event: "
+                        + event + "; first: " + shortened(one) + "; again: " + shortened(other) + "; state: "
+                        + shortened(stateBefore.toString()));
     }
 
     private static String shortened(String text) {

@@ -51,7 +51,9 @@ final class NodeTable {
             List<NodeId> ids =
                     all.stream().map(each -> each.id).limit(MAX_LISTED).toList();
             throw new IllegalArgumentException("node " + id + " does not exist; the cluster has "
-                    + (all.size() <= MAX_LISTED ? "the nodes " + ids : all.size() + " nodes, starting with " + ids.get(0)));
+                    + (all.size() <= MAX_LISTED
+                            ? "the nodes " + ids
+                            : all.size() + " nodes, starting with " + ids.get(0)));
         }
         return node;
     }
